@@ -78,7 +78,7 @@ public final class LogRelay {
     }
 
     /** @param topics returns those of the tables that the source still has */
-    public MirrorPositions.Standing standing(Supplier<List<String>> topics) {
+    public MirrorPositions.Completeness completeness(Supplier<List<String>> topics) {
         if (!abandoned.isEmpty()) {
             abandoned.retainAll(topics.get());
         }
@@ -86,7 +86,7 @@ public final class LogRelay {
         if (round != null) {
             unfinished.addAll(round.changedTopics());
         }
-        return new MirrorPositions.Standing(
+        return new MirrorPositions.Completeness(
                 !isInTransaction && (isConsistent || !isAheadOfLog), isConsistent, unfinished);
     }
 

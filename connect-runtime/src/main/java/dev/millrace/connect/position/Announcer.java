@@ -69,7 +69,7 @@ public final class Announcer {
         WriterHistory stored = image.writer(connector);
         Map<String, List<Long>> changed = new TopicEnds(stored.announced.base(), Map.of()).differing(ends);
         unreadBase = stored.announced.base().equals(unreadBase) ? null : unreadBase;
-        // This limit makes the records smallest in sum, if each changes one more topic.
+        // Lists of changes grow until the next full list. With 900 topics, that follows after 30 have changed.
         boolean listsAll =
                 stored.base == null || unreadBase != null || (long) changed.size() * changed.size() > ends.size();
         var made = new Announcement(

@@ -36,9 +36,9 @@ public final class MirrorPositions {
      * @param isConfirmed whether the present reading has made up for all that an earlier one may have left unfinished
      * @param unfinishedTopics the topics that are in the middle of their own comparison. They keep their ends, so that the others go on
      */
-    public record Standing(boolean isWhole, boolean isConfirmed, Set<String> unfinishedTopics) {
-        public static final Standing UNFINISHED = new Standing(false, false, Set.of());
-        public static final Standing EQUAL = new Standing(true, true, Set.of());
+    public record Completeness(boolean isWhole, boolean isConfirmed, Set<String> unfinishedTopics) {
+        public static final Completeness UNFINISHED = new Completeness(false, false, Set.of());
+        public static final Completeness EQUAL = new Completeness(true, true, Set.of());
     }
 
     private final Port port;
@@ -85,24 +85,24 @@ public final class MirrorPositions {
     }
 
     /** Stores that a commit of records is no position, so that a task that starts after a kill knows it. */
-    public void beforeCommit(Standing standing) {
+    public void beforeCommit(Completeness completeness) {
         if (hasPosition
                 && !isUnfinished
-                && !(standing.isWhole() && standing.unfinishedTopics().isEmpty())) {
+                && !(completeness.isWhole() && completeness.unfinishedTopics().isEmpty())) {
             port.setUnfinished(true);
             isUnfinished = true;
         }
     }
 
     /** Call it whenever all records are committed, also without new ones. */
-    public void afterCommit(Standing standing, Map<TopicPartition, Long> written, long nowMs) {
+    public void afterCommit(Completeness completeness, Map<TopicPartition, Long> written, long nowMs) {
         unannounced.putAll(written);
-        if (!hasStarted && standing.isWhole()) {
+        if (!hasStarted && completeness.isWhole()) {
             claim(Set.of());
         }
-        needsConfirmation &= !standing.isConfirmed();
-        if (standing.isWhole() && !needsConfirmation) {
-            announce(standing.unfinishedTopics(), nowMs);
+        needsConfirmation &= !completeness.isConfirmed();
+        if (completeness.isWhole() && !needsConfirmation) {
+            announce(completeness.unfinishedTopics(), nowMs);
         } else if (!hasPosition && !unannounced.isEmpty()) {
             port.announce(take(Set.of()), true);
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the positions to which one task reads. {@link Positions} describes the answers. One thread at a time. */
 public final class PositionChoice {
-    /** A job passes numbers that are less round than this. It would take more steps, and its results would come later. */
+    /** Jobs meet only at multiples of this number. Stopping at each even number would add steps, and delay the results. */
     private static final long ROUNDNESS_MIN = 16;
 
     /** The state of a writer that a sink was last given. */
@@ -93,7 +93,7 @@ public final class PositionChoice {
         return best;
     }
 
-    /** A job whose input has new sources and no new records still has to say so. */
+    /** A position also counts without new records if the mirrors upstream have moved, since sinks wait for its announcement. */
     private static boolean isAhead(Position next, Position last) {
         boolean differs = !next.ends().equals(last.ends()) || !next.sources().equals(last.sources());
         return differs && next.ends().entrySet().stream().allMatch(end -> end.getValue() >= last.endOf(end.getKey()));
@@ -120,7 +120,7 @@ public final class PositionChoice {
                 writer -> given.containsKey(writer) ? given.get(writer).state() : null);
     }
 
-    /** Groups the writers that share a mirror. One that can't keep up stands alone, so that the others go on. */
+    /** Groups the writers that share a mirror. A writer that depends on a halted job or lacks a position gets a group of its own. */
     private Collection<Set<WriterHistory>> families(Set<WriterHistory> writers) {
         List<Set<WriterHistory>> families = new ArrayList<>();
         List<Set<WriterHistory>> stuck = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class PositionImage {
     /** The worker's knowledge of its connectors. */
     public interface Deployed {
-        /** Returns whether the connector exists, and is still a mirror, or still none. */
+        /** Returns whether the connector exists, and is still of the same kind: a mirror or not. */
         boolean exists(String connector, boolean isMirror);
 
         /** Returns false during a rolling upgrade. No claim holds then, since a task could move to a worker that leaves its step unfinished. */
@@ -120,7 +120,7 @@ public final class PositionImage {
                 && deployed.allWorkersHavePositions();
     }
 
-    /** Returns null for a topic without a writer, and for one with several, whose records no offset divides. */
+    /** Returns null for a topic without a writer, and for one with several, since their records are interleaved. */
     @Nullable
     WriterHistory writerOf(String topic) {
         WriterHistory only = null;

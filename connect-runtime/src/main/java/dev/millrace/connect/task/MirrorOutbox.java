@@ -140,7 +140,7 @@ public final class MirrorOutbox implements MirrorOutput {
         }
     }
 
-    /** Notes that the source is read anew, from the committed offsets. */
+    /** Notes that the source is read again, from the committed offsets. */
     void onRestart() {
         if (positions != null) {
             positions.onRestart();
@@ -156,7 +156,7 @@ public final class MirrorOutbox implements MirrorOutput {
     }
 
     /** Sends the changes, and commits if that is due. Those that the producer can't take now stay. */
-    void send(long nowMs, MirrorPositions.Standing standing) {
+    void send(long nowMs, MirrorPositions.Completeness completeness) {
         counters.vitals().onCall(Vitals.Call.BROKERS);
         lastGroup = Math.max(lastGroup, nowMs * GROUPS_PER_MS);
         if (delivery.uncommitted() == 0) {
@@ -169,7 +169,7 @@ public final class MirrorOutbox implements MirrorOutput {
                 send(changes.element());
             }
             if (mustCommit || Math.abs(nowMs - transactionStartMs) >= ageMsMax) {
-                commitNow(nowMs, standing);
+                commitNow(nowMs, completeness);
             } else {
                 delivery.hold();
             }
@@ -178,16 +178,16 @@ public final class MirrorOutbox implements MirrorOutput {
         }
     }
 
-    private void commitNow(long nowMs, MirrorPositions.Standing standing) {
+    private void commitNow(long nowMs, MirrorPositions.Completeness completeness) {
         if (positions != null && !uncommittedTopics.isEmpty()) {
-            positions.beforeCommit(standing);
+            positions.beforeCommit(completeness);
         }
         delivery.batchEnded(nowMs);
         offsets.onCommit();
         uncommittedTopics.clear();
         mustCommit = false;
         if (positions != null) {
-            positions.afterCommit(standing, delivery.takeEnds(), nowMs);
+            positions.afterCommit(completeness, delivery.takeEnds(), nowMs);
         }
     }
 
@@ -208,12 +208,12 @@ public final class MirrorOutbox implements MirrorOutput {
         }
     }
 
-    void close(boolean failed, MirrorPositions.Standing standing) {
+    void close(boolean failed, MirrorPositions.Completeness completeness) {
         boolean aborts = true;
         try {
             if (!failed && group == null && changes.isEmpty()) {
                 if (!uncommittedTopics.isEmpty()) {
-                    commitNow(transactionStartMs, standing);
+                    commitNow(transactionStartMs, completeness);
                 }
                 aborts = false;
             }

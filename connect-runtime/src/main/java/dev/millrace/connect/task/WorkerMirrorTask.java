@@ -4,7 +4,7 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.mirror.Round;
-import dev.millrace.connect.position.MirrorPositions.Standing;
+import dev.millrace.connect.position.MirrorPositions.Completeness;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.SourceEvent;
@@ -41,7 +41,7 @@ public final class WorkerMirrorTask implements WorkerTask {
     private @Nullable Round round;
     private @Nullable LogRelay relay;
     /** How the last reading has left the topics, until the next one begins. */
-    private Standing standingAtEnd = Standing.UNFINISHED;
+    private Completeness completenessAtEnd = Completeness.UNFINISHED;
 
     private boolean allowsLog = true;
     private long roundStartMs;
@@ -81,7 +81,7 @@ public final class WorkerMirrorTask implements WorkerTask {
             work(nowMs);
         }
         boolean rests = !works && outbox.isEmpty();
-        outbox.send(nowMs, standing());
+        outbox.send(nowMs, completeness());
         if (relay != null && relay.hasCaughtUp()) {
             hasBeenEqual = true;
             showIdle(outbox.isCommitted());
@@ -95,8 +95,10 @@ public final class WorkerMirrorTask implements WorkerTask {
         return pause ? WAIT_MS_MAX : Math.max(0, Math.min(WAIT_MS_MAX, nextStartMs - nowMs));
     }
 
-    private Standing standing() {
-        return relay != null ? relay.standing(ports.source()::topics) : isEqual ? Standing.EQUAL : standingAtEnd;
+    private Completeness completeness() {
+        return relay != null
+                ? relay.completeness(ports.source()::topics)
+                : isEqual ? Completeness.EQUAL : completenessAtEnd;
     }
 
     private void showIdle(boolean isIdle) {
@@ -169,7 +171,7 @@ public final class WorkerMirrorTask implements WorkerTask {
     private void begin(long nowMs) {
         isEqual = false;
         roundStartMs = nowMs;
-        standingAtEnd = Standing.UNFINISHED;
+        completenessAtEnd = Completeness.UNFINISHED;
         ports.outbox().onRestart();
         conversion.begin(false);
         round = new Round(
@@ -206,7 +208,7 @@ public final class WorkerMirrorTask implements WorkerTask {
 
     private void end(long nextMs) {
         nextStartMs = nextMs;
-        standingAtEnd = standing();
+        completenessAtEnd = completeness();
         showIdle(false);
         ports.outbox().settle();
         release();
@@ -223,7 +225,7 @@ public final class WorkerMirrorTask implements WorkerTask {
     @Override
     public void close(boolean failed) {
         try (conversion) {
-            ports.outbox().close(failed, standing());
+            ports.outbox().close(failed, completeness());
         } finally {
             release();
         }

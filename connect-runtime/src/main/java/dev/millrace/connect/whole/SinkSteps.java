@@ -35,7 +35,7 @@ public final class SinkSteps {
     /** Limits the delay of other topics while records wait for their position. */
     private static final long WAIT_MS_MAX = 10;
 
-    /** A step that gets no records for this long is given up, since a task that has lost its brokers keeps its successor's rows locked. */
+    /** A step that gets no records for this long is rolled back, since a task that has lost its brokers keeps its successor's rows locked. */
     private static final long SILENCE_MS_MAX = 30_000;
 
     /** Ends that come no nearer for this long are compared with their partitions. */
@@ -250,8 +250,7 @@ public final class SinkSteps {
     /** Adds the records that are due to a batch. Returns whether the writer needs that batch even if it is empty. */
     private boolean release(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch) {
         if (step != null) {
-            batch.forEach((partition, records) ->
-                    starts.putIfAbsent(partition, records.get(0).offset()));
+            noteStarts(batch);
         }
         if (!renewPosition()) {
             batch.keySet().removeAll(starts.keySet());
@@ -274,14 +273,18 @@ public final class SinkSteps {
         hasMore = lanes.bytesBefore(ends) > 0;
         boolean isLast = !hasMore && lanes.areRead(ends);
         if (step != null) {
-            batch.forEach((partition, records) ->
-                    starts.putIfAbsent(partition, records.get(0).offset()));
+            noteStarts(batch);
             step.isLastBatch = isLast;
             step.batches++;
         } else if (isLast) {
             finish();
         }
         return isLast && step != null;
+    }
+
+    private void noteStarts(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch) {
+        batch.forEach((partition, records) ->
+                starts.putIfAbsent(partition, records.get(0).offset()));
     }
 
     /** Goes on to the newest position if the chosen one is void. Returns false if the step has to start over for that. */

@@ -105,19 +105,19 @@ class LogRelayTest {
     @Test
     void a_table_whose_reading_was_cancelled_is_unfinished_until_the_next_one_ends() {
         take(READ, row(1, "a"), CANCEL);
-        assertThat(relay.standing(() -> TOPICS).unfinishedTopics()).containsExactly("t");
+        assertThat(relay.completeness(() -> TOPICS).unfinishedTopics()).containsExactly("t");
 
         take(READ, row(1, "a"), row(2, "b"), COMPARE, COMMIT);
-        assertThat(relay.standing(() -> TOPICS).unfinishedTopics()).isEmpty();
+        assertThat(relay.completeness(() -> TOPICS).unfinishedTopics()).isEmpty();
     }
 
     @Test
     void a_loaded_table_is_no_true_state_until_the_log_has_passed_it() {
         take(READ, row(1, "a"), COMPARE, COMMIT);
-        assertThat(relay.standing(() -> TOPICS).isWhole()).isFalse();
+        assertThat(relay.completeness(() -> TOPICS).isWhole()).isFalse();
 
         take(new SourceEvent.Consistent());
-        assertThat(relay.standing(() -> TOPICS).isWhole()).isTrue();
+        assertThat(relay.completeness(() -> TOPICS).isWhole()).isTrue();
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.millrace.connect.position;
 import static dev.millrace.connect.position.TestPositions.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.position.MirrorPositions.Standing;
+import dev.millrace.connect.position.MirrorPositions.Completeness;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class MirrorPositionsTest implements MirrorPositions.Port {
-    private static final Standing JUST_STARTED = new Standing(true, false, Set.of());
+    private static final Completeness JUST_STARTED = new Completeness(true, false, Set.of());
 
     private final List<String> announced = new ArrayList<>();
     private final Set<String> claimed = new HashSet<>();
@@ -26,10 +26,10 @@ class MirrorPositionsTest implements MirrorPositions.Port {
         return new MirrorPositions(this, () -> Set.of("orders"));
     }
 
-    private void commit(String topic, Standing standing) {
+    private void commit(String topic, Completeness completeness) {
         mirror.beforeRecord(topic);
-        mirror.beforeCommit(standing);
-        mirror.afterCommit(standing, Map.of(first(topic), ++end), 0);
+        mirror.beforeCommit(completeness);
+        mirror.afterCommit(completeness, Map.of(first(topic), ++end), 0);
     }
 
     @Test
@@ -43,7 +43,7 @@ class MirrorPositionsTest implements MirrorPositions.Port {
     void a_first_load_ends_only_when_the_source_confirms_it() {
         hasPosition = false;
         commit("orders", JUST_STARTED);
-        commit("orders", Standing.EQUAL);
+        commit("orders", Completeness.EQUAL);
 
         assertThat(announced).containsExactly("loading {orders-0=1}", "{orders-0=2}");
     }
@@ -57,10 +57,10 @@ class MirrorPositionsTest implements MirrorPositions.Port {
 
     @Test
     void a_transaction_that_a_kill_has_left_unfinished_is_never_announced() {
-        commit("orders", Standing.UNFINISHED);
+        commit("orders", Completeness.UNFINISHED);
         mirror = start();
         commit("orders", JUST_STARTED);
-        commit("orders", Standing.EQUAL);
+        commit("orders", Completeness.EQUAL);
 
         assertThat(announced).containsExactly("{orders-0=3}");
         assertThat(isUnfinished).isFalse();
@@ -68,10 +68,10 @@ class MirrorPositionsTest implements MirrorPositions.Port {
 
     @Test
     void a_new_table_appears_whole_while_the_others_go_on() {
-        var loadsLines = new Standing(true, true, Set.of("lines"));
+        var loadsLines = new Completeness(true, true, Set.of("lines"));
         commit("lines", loadsLines);
         commit("orders", loadsLines);
-        mirror.afterCommit(Standing.EQUAL, Map.of(), 0);
+        mirror.afterCommit(Completeness.EQUAL, Map.of(), 0);
 
         assertThat(announced).containsExactly("{}", "{orders-0=2}", "{lines-0=1}");
     }

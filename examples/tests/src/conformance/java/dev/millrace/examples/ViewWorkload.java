@@ -36,7 +36,7 @@ final class ViewWorkload {
             "SELECT client AS k, total / # AS v FROM carts",
             "SELECT client AS k, max(total) AS v FROM carts GROUP BY client HAVING sum(total) > #");
 
-    /** Lists a view after the one that it reads. */
+    /** The queries by the names of their views, in the order in which they must be created. */
     final Map<String, String> views = new LinkedHashMap<>();
 
     private final Random random;

@@ -51,8 +51,8 @@ public interface Positions {
      * that jobs of different speeds have positions in common. Plain topics are ignored.
      *
      * @param topics all input of the job, on all instances
-     * @param last null for the newest position, also without records: after a start, a rebalance or a pause, and instead of one that no
-     *     longer {@link #holds}
+     * @param last the position of the previous step; null to get the newest position, even if it has no further records. Pass null after
+     *     a start, a rebalance or a pause, and when the previous position no longer {@link #holds}
      */
     @Nullable
     Position nextStep(Set<String> topics, @Nullable Position last);

@@ -111,13 +111,13 @@ public final class StepMember {
             round = present;
             Map<String, Positions.Note> notes = positions.notes();
             Positions.Note shown = notes.get(ROUND);
-            boolean isInOffice = shown != null && isOfTerm(shown, present);
+            boolean isCurrentLeader = shown != null && isOfTerm(shown, present);
             List<RoundReport> reports = reportsOfTerm(notes, present);
-            isDeposed = (!isInOffice && !Objects.equals(shown, earlierRound))
+            isDeposed = (!isCurrentLeader && !Objects.equals(shown, earlierRound))
                     || isPostMissing(notes, nowMs)
                     || reports.stream().anyMatch(each -> each.round() == RoundReport.LOST || isContested(each));
             reports.removeIf(each -> each.round() != present.number());
-            goesOn = isInOffice && !isDeposed && own.advance(reports, nowMs);
+            goesOn = isCurrentLeader && !isDeposed && own.advance(reports, nowMs);
         }
     }
 

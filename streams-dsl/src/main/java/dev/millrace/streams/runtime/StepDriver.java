@@ -52,7 +52,7 @@ final class StepDriver {
     private long commitsSeen;
     private long recordsAtMs;
     private boolean hadRecords;
-    private boolean hasRenounced;
+    private boolean hasClearedClaim;
     private boolean wasPlain;
     private boolean awaitedCorrection;
 
@@ -90,7 +90,7 @@ final class StepDriver {
     private void leaveTerm() {
         member = null;
         gate = null;
-        hasRenounced = false;
+        hasClearedClaim = false;
         enter(null);
     }
 
@@ -146,9 +146,9 @@ final class StepDriver {
     }
 
     private void stayPlain(StepInputs known) {
-        if (!hasRenounced && known.isLeader(tasks)) {
+        if (!hasClearedClaim && known.isLeader(tasks)) {
             host.positions().claim(Set.of());
-            hasRenounced = true;
+            hasClearedClaim = true;
         }
         if (state != State.PLAIN) {
             state = State.PLAIN;

@@ -5,7 +5,6 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.position.Announcer;
 import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.connect.position.PositionChoice;
-import dev.millrace.connect.position.PositionRecord;
 import dev.millrace.connect.position.PositionRecord.Posting;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.position.Position;
@@ -117,11 +116,7 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     private void lookUp(Set<String> topics) {
         var lookup = locked(() -> announcer.beginLookup(topics));
         Map<TopicPartition, Long> ends = topics.isEmpty() ? Map.of() : cluster.ends(cluster.existingPartitions(topics));
-        locked(() -> lookup.apply(ends)).ifPresent(this::writeNow);
-    }
-
-    private void writeNow(PositionRecord record) {
-        store.writeNow(connector, record);
+        locked(() -> lookup.apply(ends)).ifPresent(claim -> store.writeNow(connector, claim));
     }
 
     @Override
@@ -158,6 +153,6 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
 
     @Override
     public void setUnfinished(boolean isUnfinished) {
-        writeNow(new Posting(UNFINISHED, Boolean.toString(isUnfinished)));
+        store.writeNow(connector, new Posting(UNFINISHED, Boolean.toString(isUnfinished)));
     }
 }

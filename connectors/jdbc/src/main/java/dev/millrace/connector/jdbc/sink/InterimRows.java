@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the passing forms of a row that open a cycle of keys, as when two rows swap a unique value. The row itself follows in the same
+ * Makes the temporary versions of a row that break a cycle of keys, as when two rows swap a unique value. The row itself follows in the same
  * transaction. The database may refuse any of them.
  */
 final class InterimRows {

@@ -55,7 +55,7 @@ final class OrderedStep {
     /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
     private final boolean replacesByKey;
 
-    /** The tables in which a row lacks a column of the one before, and so leaves a part of it. Their rows keep their order too. */
+    /** The tables in which an upsert has fewer columns than an earlier upsert, so that both must be applied. Their rows keep their order too. */
     private final Set<TableName> withPartialRows = new HashSet<>();
 
     private final Map<TableName, Target> lastTargets = new HashMap<>();
