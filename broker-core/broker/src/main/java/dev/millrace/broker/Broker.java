@@ -42,6 +42,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
@@ -97,7 +98,7 @@ public final class Broker implements AutoCloseable {
     /** Set during the start. A node without first users loads no class of the store. */
     private @Nullable Supplier<AccessStore> accessStore;
 
-    private Broker(BrokerConfig config, FatalErrorHandler fatal) {
+    private Broker(BrokerConfig config, FatalErrorHandler fatal, Consumer<String> onWait) {
         this.config = config;
         this.fatal = fatal;
         this.quotas = config.quotas();
@@ -125,6 +126,7 @@ public final class Broker implements AutoCloseable {
                     config.logDirs().stream().<Disk>map(FileDisk::new).toList(),
                     Uuid::randomUuid,
                     failure::complete,
+                    onWait,
                     authorizer);
             this.image = config.cluster() == null ? startStandalone() : startInCluster();
             if (authorizer == null && !image.get().clients().acls().isEmpty()) {
@@ -150,11 +152,16 @@ public final class Broker implements AutoCloseable {
      * @throws KafkaException when the data can't be read; the message names the file
      */
     public static Broker start(BrokerConfig config) {
+        return start(config, line -> {});
+    }
+
+    /** @param onWait gets a line with the reason every few seconds while the node waits for its cluster, on a thread of the node */
+    public static Broker start(BrokerConfig config, Consumer<String> onWait) {
         BrokerConfig effective = config.cluster() == null && hasJoinedQuorum(config) ? config.inCluster() : config;
         effective.requireProtection();
         effective.notices().forEach(LOG::warn);
         effective.security().exposure().ifPresent(LOG::warn);
-        return new Broker(effective, ProcessHalt.ofThisProcess());
+        return new Broker(effective, ProcessHalt.ofThisProcess(), onWait);
     }
 
     private static boolean hasJoinedQuorum(BrokerConfig config) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param newLoop starts a loop with a name
  * @param logDirs one disk for each of log.dirs
  * @param onFailure gets one line for the user when the node can't go on
+ * @param onWait gets the lines that tell why the node waits for its cluster
  * @param authorizer null without authorizer.class.name
  */
 record NodeEnvironment(
@@ -30,6 +31,7 @@ record NodeEnvironment(
         List<Disk> logDirs,
         Supplier<Uuid> randomIds,
         Consumer<String> onFailure,
+        Consumer<String> onWait,
         @Nullable NodeAuthorizer authorizer) {
 
     List<ApiHandler<?, ?>> aclHandlers() {

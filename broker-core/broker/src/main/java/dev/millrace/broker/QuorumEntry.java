@@ -73,7 +73,8 @@ final class QuorumEntry {
                         environment.metadataLoop(),
                         network,
                         clusterId,
-                        content == MetadataDirectory.Content.STANDALONE)
+                        content == MetadataDirectory.Content.STANDALONE,
+                        environment.onWait())
                 .start();
     }
 }

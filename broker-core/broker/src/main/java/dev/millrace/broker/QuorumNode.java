@@ -80,7 +80,8 @@ final class QuorumNode {
                 loop,
                 new ControllerChannel(loop, entry.network, raft::leader),
                 images::image,
-                environment.onFailure());
+                environment.onFailure(),
+                environment.onWait());
         mutationQuotas = entry.config.quotas();
         loader = new ImageLoader(raft, settings.quorum(), loop, environment.diskPool(), this::onChange);
         admission = new PartitionAdmission(

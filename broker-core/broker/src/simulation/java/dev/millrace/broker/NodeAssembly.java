@@ -51,6 +51,7 @@ public final class NodeAssembly {
                 List.of(machine.disk()),
                 Uuid::randomUuid,
                 message -> process.fail(message, null),
+                line -> {},
                 null);
         this.entry = new QuorumEntry(config, environment, network);
         this.brokerEndpoint = endpoint("PLAINTEXT", Route.BROKER_PORT);

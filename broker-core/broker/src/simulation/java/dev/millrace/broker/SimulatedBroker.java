@@ -104,6 +104,7 @@ final class SimulatedBroker {
                 failure -> {
                     throw new AssertionError(failure);
                 },
+                line -> {},
                 null);
         BrokerServices services = new BrokerServices(config, environment, metadata, null);
         partitions = services.partitions;

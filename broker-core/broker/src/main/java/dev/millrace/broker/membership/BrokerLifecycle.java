@@ -72,7 +72,7 @@ public final class BrokerLifecycle implements ImageSubscriber {
         this.loop = context.loop();
         this.session = session;
         this.directories = new DirectoryAssignments(context, session, partitions);
-        this.waits = new WaitLog(loop);
+        this.waits = new WaitLog(loop, context.onWait());
     }
 
     /** Completes when clients can see the broker. Any thread. */

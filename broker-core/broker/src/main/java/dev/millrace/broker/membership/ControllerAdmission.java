@@ -45,7 +45,7 @@ public final class ControllerAdmission {
         this.context = context;
         this.identity = context.identity();
         this.votes = votes;
-        this.waits = new WaitLog(context.loop());
+        this.waits = new WaitLog(context.loop(), context.onWait());
     }
 
     /** Any thread. */

@@ -20,7 +20,8 @@ public record MembershipContext(
         Loop loop,
         ControllerChannel controller,
         Supplier<ClusterImage> image,
-        Consumer<String> onFailure) {
+        Consumer<String> onFailure,
+        Consumer<String> onWait) {
 
     int nodeId() {
         return settings.nodeId();

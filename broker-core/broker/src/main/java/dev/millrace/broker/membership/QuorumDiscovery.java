@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.EndpointType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
@@ -83,13 +84,14 @@ public final class QuorumDiscovery {
             Loop loop,
             PeerNetwork network,
             @Nullable String ownClusterId,
-            boolean standalone) {
+            boolean standalone,
+            Consumer<String> onWait) {
         this.settings = settings;
         this.loop = loop;
         this.network = network;
         this.ownClusterId = ownClusterId;
         this.standalone = standalone;
-        this.waits = new WaitLog(loop);
+        this.waits = new WaitLog(loop, onWait);
     }
 
     /** Fails with a {@link ConfigException} if the settings lead to another cluster than the data's. Any thread. */

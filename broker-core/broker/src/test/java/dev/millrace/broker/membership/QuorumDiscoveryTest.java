@@ -10,7 +10,9 @@ import dev.millrace.broker.peer.ConnectionRefusedException;
 import dev.millrace.broker.peer.PeerNetwork;
 import dev.millrace.broker.simulation.ManualLoop;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;
@@ -28,6 +30,7 @@ class QuorumDiscoveryTest implements PeerNetwork {
     private final ManualLoop loop = new ManualLoop();
     private final Map<Integer, DescribeClusterResponseData> running =
             new HashMap<>(Map.of(1, undecided(1), 2, undecided(2), 3, undecided(3)));
+    private final List<String> waits = new ArrayList<>();
 
     @Test
     void only_the_lowest_of_the_new_nodes_founds_the_cluster() {
@@ -41,6 +44,16 @@ class QuorumDiscoveryTest implements PeerNetwork {
         running.remove(3);
 
         assertThat(discover(1, null)).isNotDone();
+    }
+
+    @Test
+    void a_waiting_node_tells_its_listener_why() {
+        running.remove(3);
+        assertThat(discover(1, null)).isNotDone();
+
+        loop.advance(6_000);
+
+        assertThat(waits).singleElement().asString().startsWith("Waiting to ");
     }
 
     @Test
@@ -77,7 +90,12 @@ class QuorumDiscoveryTest implements PeerNetwork {
         BrokerProperties settings = new BrokerProperties(
                 Map.of("controller.quorum.bootstrap.servers", "a:1,b:2,c:3"), BrokerConfig.defaults());
         var outcome = new QuorumDiscovery(
-                        ClusterSettings.of(settings, nodeId), loop, this, standaloneId, standaloneId != null)
+                        ClusterSettings.of(settings, nodeId),
+                        loop,
+                        this,
+                        standaloneId,
+                        standaloneId != null,
+                        waits::add)
                 .start();
         loop.advance(1_000);
         return outcome;

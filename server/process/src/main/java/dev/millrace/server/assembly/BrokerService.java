@@ -31,7 +31,7 @@ class BrokerService {
 
     void start(@Observes @Priority(Starting.BROKER) Starting starting) {
         if (settings.has(Role.BROKER) || settings.has(Role.CONTROLLER)) {
-            broker = Broker.start(config().withOwnTopics(settings.ownTopics()));
+            broker = Broker.start(config().withOwnTopics(settings.ownTopics()), starting.onWait());
             Path firstUsers = settings.firstUsersFile();
             if (firstUsers != null && settings.has(Role.BROKER)) {
                 FirstUsersLoader.storeOnce(firstUsers, broker);

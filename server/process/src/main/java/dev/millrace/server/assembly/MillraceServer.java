@@ -1,7 +1,6 @@
 package dev.millrace.server.assembly;
 
 import dev.millrace.broker.BrokerConfig;
-import dev.millrace.broker.membership.WaitLog;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
@@ -36,6 +35,7 @@ public final class MillraceServer implements AutoCloseable {
 
     private final ServerConfig settings;
     private final SeContainer container;
+    private Consumer<String> onWait = line -> {};
 
     private MillraceServer(ServerConfig settings, SeContainer container) {
         this.settings = settings;
@@ -89,7 +89,7 @@ public final class MillraceServer implements AutoCloseable {
     public void startParts(@Nullable Plugins plugins) {
         try {
             container.select(ConnectService.class).get().share(plugins);
-            container.getBeanManager().getEvent().fire(new Starting());
+            container.getBeanManager().getEvent().fire(new Starting(onWait));
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -165,12 +165,9 @@ public final class MillraceServer implements AutoCloseable {
                 : Path.of(file));
     }
 
-    /** Sets the receiver of the lines that tell why a node of this process waits for its cluster. */
-    public static void onWait(Consumer<String> listener) {
-        java.util.logging.Logger.getLogger(WaitLog.LOG.getName()).setFilter(wait -> {
-            listener.accept(wait.getMessage());
-            return true;
-        });
+    /** Sets the receiver of the lines that tell why the node waits for its cluster. Call it before {@link #startParts}. */
+    public void onWait(Consumer<String> listener) {
+        onWait = listener;
     }
 
     /** Returns the settings of the Connect worker of such a server. */

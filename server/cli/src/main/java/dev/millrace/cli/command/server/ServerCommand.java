@@ -52,7 +52,6 @@ public final class ServerCommand extends Command {
     public int execute(Invocation invocation) throws UsageException, InterruptedException {
         Optional<StartReport> report =
                 invocation.value("report-start").map(Path::of).map(StartReport::new);
-        report.ifPresent(to -> MillraceServer.onWait(line -> to.add(State.WAITING, line)));
         try {
             return serve(invocation, report);
         } catch (RuntimeException e) {
@@ -80,7 +79,8 @@ public final class ServerCommand extends Command {
             stop.stop();
             closed.countDown();
         });
-        MillraceServer server = stop.start(settings).orElse(null);
+        MillraceServer server = stop.start(settings, line -> report.ifPresent(to -> to.add(State.WAITING, line)))
+                .orElse(null);
         if (server == null) {
             return 0;
         }

@@ -4,6 +4,7 @@ import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /** Stops a server on SIGTERM, also while its start waits for other nodes. Thread-safe. */
@@ -14,10 +15,13 @@ final class ServerStop {
     private volatile boolean requested;
 
     /** Starts the server; empty if {@link #stop} has ended the start. Only the thread that created this object. */
-    Optional<MillraceServer> start(ServerConfig settings) {
+    Optional<MillraceServer> start(ServerConfig settings, Consumer<String> onWait) {
         Optional<MillraceServer> server = Optional.empty();
         try {
-            server = Optional.of(MillraceServer.start(settings));
+            MillraceServer assembled = MillraceServer.assemble(settings);
+            assembled.onWait(onWait);
+            assembled.startParts(null);
+            server = Optional.of(assembled);
         } catch (RuntimeException e) {
             if (!requested) {
                 throw e;
