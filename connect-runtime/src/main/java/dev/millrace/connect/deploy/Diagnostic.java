@@ -3,6 +3,7 @@ package dev.millrace.connect.deploy;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -34,7 +35,7 @@ public record Diagnostic(String connector, String setting, Severity severity, St
         WARNING
     }
 
-    public static Diagnostic error(String connector, String setting, String message) {
+    public static Diagnostic error(String connector, String setting, Object message) {
         return new Diagnostic(
                 connector,
                 setting,
@@ -73,8 +74,11 @@ public record Diagnostic(String connector, String setting, Severity severity, St
 
     /** Returns the problem for a line that names its setting already. */
     public Problem withoutSetting() {
-        return problem.text().terms().indexOf(Term.setting(setting)) == 0
+        // A transform's validator knows the setting without the prefix of the transform.
+        String inTransform = setting.replaceFirst("^transforms\\.[^.]+\\.", "");
+        List<Term> terms = problem.text().terms();
+        return terms.indexOf(Term.setting(setting)) == 0 || terms.indexOf(Term.setting(inTransform)) == 0
                 ? problem.withText(problem.text().withoutLabel())
-                : problem.edit(text -> ValidationMessages.withoutName(text, setting));
+                : problem.edit(text -> ValidationMessages.withoutName(text, setting, inTransform));
     }
 }

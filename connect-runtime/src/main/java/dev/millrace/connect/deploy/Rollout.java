@@ -3,6 +3,8 @@ package dev.millrace.connect.deploy;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change.Outcome;
 import dev.millrace.connect.worker.answer.StateForecast;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -119,7 +121,9 @@ public final class Rollout {
                     ? StateForecast.NONE
                     : cluster.forecast(step.after().config());
             forecasts.put(step.connector(), forecast);
-            forecast.errors().forEach(error -> problems.add(Diagnostic.error(step.connector(), "", error)));
+            forecast.errors()
+                    .forEach(error -> problems.add(
+                            Diagnostic.error(step.connector(), "", Text.of(error, HelpPage.JOB_START.link()))));
             forecast.warnings().forEach(warning -> problems.add(Diagnostic.warning(step.connector(), warning)));
         }
     }

@@ -2,6 +2,8 @@ package dev.millrace.connect.plugin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -207,7 +209,10 @@ public final class Plugin {
         } catch (NoSuchMethodException e) {
             throw new ConnectException("Plugin " + className + " has no public constructor without parameters", e);
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new ConnectException("Plugin " + className + " cannot be loaded from " + place() + ": " + e, e);
+            Term place = Term.of(Term.Kind.LOCATION, place(), "");
+            throw Code.OTHER
+                    .of("Plugin {} cannot be loaded from {}: {}", className, place, e)
+                    .toException(e);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.deploy.Diagnostic;
-import dev.millrace.connect.deploy.ValidationMessages;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -134,17 +133,13 @@ public record ConnectorCheck(
                                             : Diagnostic.Severity.WARNING,
                                     Problem.of(Code.UNKNOWN_SETTING, message).about(Term.setting(setting)))));
             for (ConfigValidation.Setting setting : validation.configs()) {
-                List<String> errors = setting.value().errors();
-                for (String message : errors) {
-                    if (message.equals(errors.get(0)) || !ValidationMessages.isAboutNull(message)) {
-                        String name = setting.value().name();
-                        Problem known = validation.problem();
-                        Problem problem = known != null && known.toString().equals(message)
-                                ? known
-                                : Problem.of(Code.INVALID_SETTING, message).about(Term.setting(name));
-                        problems.putIfAbsent(
-                                message, new Diagnostic(connector, name, Diagnostic.Severity.ERROR, problem));
-                    }
+                String name = setting.value().name();
+                Problem known = validation.problem();
+                for (Problem found : setting.value().problems()) {
+                    String message = found.toString();
+                    Problem problem =
+                            known != null && known.toString().equals(message) ? known : found.about(Term.setting(name));
+                    problems.putIfAbsent(message, new Diagnostic(connector, name, Diagnostic.Severity.ERROR, problem));
                 }
             }
             return List.copyOf(problems.values());

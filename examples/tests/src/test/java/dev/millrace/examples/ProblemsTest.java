@@ -54,7 +54,7 @@ class ProblemsTest {
             entry(
                     "BrokerAccess|LoadedStores|MechanismSettings|MissingAclException|RoutineLines|SendErrors",
                     "Kafka's clients"),
-            entry("ValidationMessages|setting", "Kafka's ConfigDef"),
+            entry("ValidationMessages", "Kafka's ConfigException"),
             entry("KafkaConnectErrors", "Kafka Connect, and workers of earlier releases"),
             entry("Traces|WithoutMessages", "the JVM, in the stack trace of a stored status"),
             entry("Failures", "the exceptions of any plugin, and Kafka's producer"),
@@ -68,11 +68,14 @@ class ProblemsTest {
 
     /** The files that search any message for a text from elsewhere, and know none of its words. */
     private static final Map<String, String> SEARCHES = Map.of(
-            "JobTester|TransformCase", "the error that a user's test expects",
-            "Installer|ViewQuery", "a temporary path, or a URL with a password",
-            "Manual", "the manual's pages and quotes",
-            "RepeatCounts", "digits, to count similar lines of the log",
-            "Text", "the problem that a wrapping exception quotes");
+            "JobTester|TransformCase",
+            "the error that a user's test expects",
+            "ViewQuery",
+            "a URL with a password",
+            "RepeatCounts",
+            "digits, to count similar lines of the log",
+            "Text",
+            "the problem that a wrapping exception quotes");
 
     private static final Map<Path, String> SOURCES = new TreeMap<>();
     private static final Set<String> SETTINGS = new HashSet<>();

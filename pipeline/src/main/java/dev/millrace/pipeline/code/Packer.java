@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.worker.code.CodeCache;
 import dev.millrace.connect.worker.code.Digests;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -154,10 +156,11 @@ final class Packer {
     }
 
     static PipelineException noCompiler(String source, @Nullable Throwable cause) {
-        var failure = new PipelineException(
+        var failure = new PipelineException(Text.of(
                 source + " can't be compiled, because the Java in "
                         + System.getProperty("java.home")
-                        + " has no compiler: install a JDK and name its folder in MILLRACE_JAVA_HOME, or name a jar in source:");
+                        + " has no compiler: install a JDK and name its folder in MILLRACE_JAVA_HOME, or name a jar in source:",
+                HelpPage.JOB_START.link()));
         failure.initCause(cause);
         return failure;
     }

@@ -103,7 +103,8 @@ public record ShortFormWords(
                         term.as("correct the table, or correct the row and load all again (--fresh"),
                         fileAdvice(", or after apply: millrace reload"),
                         ")");
-            case WORDS, REMEDY, AND, QUOTE, LINE, KEY, TABLE, TOPIC, COLUMN, FILE_ADVICE, OPTION_ADVICE -> term;
+            case WORDS, REMEDY, AND, QUOTE, LOCATION, LINE, KEY, TABLE, TOPIC, COLUMN -> term;
+            case FILE_ADVICE, OPTION_ADVICE, PAGE -> term;
         };
     }
 

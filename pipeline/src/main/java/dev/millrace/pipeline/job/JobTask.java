@@ -13,13 +13,16 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.JobClassLoader;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.Causes;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.HelpPage;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.runtime.HostedInput;
 import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.StreamThread;
@@ -158,7 +161,10 @@ public final class JobTask extends AbstractJobTask {
                     : Problem.of(Code.BAD_ROW, place + failure.getMessage());
         }
         boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
-        return Problem.from(failure, place + (explainsItself ? failure.getMessage() : failure.toString()));
+        Problem problem = Problem.from(failure, place + (explainsItself ? failure.getMessage() : failure.toString()));
+        return Causes.include(failure, TopologyException.class)
+                ? problem.withText(problem, HelpPage.JOB_START.link())
+                : problem;
     }
 
     @Override

@@ -91,8 +91,7 @@ final class SqlPlans {
             return standsFor(stored.text(), former, plan, name, catalog) ? stored.json() : json;
         } catch (SqlException e) {
             List<Text> lines = e.all().stream()
-                    .map(each -> Text.of(
-                            sql.at(each.line()), ": " + place + ": " + each.getMessage() + catalog.advice(each)))
+                    .map(each -> Text.of(sql.at(each.line()), ": " + place + ": ", each, catalog.advice(each)))
                     .toList();
             throw lines.size() == 1 ? new PipelineException(lines.get(0), e) : new PipelineException(lines);
         }

@@ -16,6 +16,8 @@ import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.sql.InputChange;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -100,7 +102,8 @@ public final class OwnWorkerRollout {
                             worker.worker().admin(),
                             () -> RecordClients.reader(worker.settings().consumerSettings()))
                     .errors()
-                    .forEach(error -> problems.add(Diagnostic.error(name, "", cause + error)));
+                    .forEach(error ->
+                            problems.add(Diagnostic.error(name, "", Text.of(cause, error, HelpPage.JOB_START.link()))));
         });
         return problems;
     }

@@ -18,9 +18,7 @@ public final class Manual {
     static final String INDEX = "docs/README.md";
     static final String CHANGELOG = "CHANGELOG.md";
 
-    private static final String TROUBLESHOOTING = "docs/guide/troubleshooting.md";
     private static final Pattern PLACE = Pattern.compile("(?:docs/)?(\\w[\\w/-]*)(?:\\.md)?(#[\\w.-]+)?");
-    private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
 
     private final Path home;
 
@@ -55,26 +53,5 @@ public final class Manual {
             return Optional.empty();
         }
         return Optional.of(Links.pageName(parts.group(1)) + ".html" + (parts.group(2) == null ? "" : parts.group(2)));
-    }
-
-    /** Returns the place that explains a message: the page that it names, or else the section on troubleshooting that quotes it. */
-    public Optional<String> placeOf(String message) {
-        Matcher named = NAMED_PAGE.matcher(message);
-        if (named.find() && address(named.group()).isPresent()) {
-            return Optional.of(Links.pageName(named.group()));
-        }
-        Path file = home.resolve(TROUBLESHOOTING);
-        if (!Files.isReadable(file)) {
-            return Optional.empty();
-        }
-        try {
-            return new Page(Links.pageName(TROUBLESHOOTING), Files.readString(file))
-                    .sections().stream()
-                            .filter(section -> section.quotes(message))
-                            .findFirst()
-                            .map(section -> section.page() + "#" + section.anchor());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

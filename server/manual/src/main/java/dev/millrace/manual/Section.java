@@ -17,9 +17,4 @@ record Section(String page, String title, String heading, String anchor, List<Pa
      * @param messages the product's messages that a row quotes, each as the parts between its variables
      */
     record Passage(String text, String anchor, boolean code, List<List<String>> messages) {}
-
-    boolean quotes(String message) {
-        return passages.stream().flatMap(passage -> passage.messages().stream()).anyMatch(parts -> parts.stream()
-                .allMatch(message::contains));
-    }
 }

@@ -59,35 +59,6 @@ class ManualTest {
         }
 
         @Test
-        void each_quoted_message_leads_to_the_section_that_quotes_it() throws IOException {
-            var page =
-                    new Page("guide/troubleshooting", Files.readString(HOME.resolve("docs/guide/troubleshooting.md")));
-            int messages = 0;
-            for (Section section : page.sections()) {
-                for (List<String> parts : section.passages().stream()
-                        .flatMap(row -> row.messages().stream())
-                        .toList()) {
-                    String message = "orders: " + String.join("7", parts) + ".";
-
-                    String address =
-                            MANUAL.placeOf(message).flatMap(MANUAL::address).orElseThrow();
-
-                    assertThat(address).as(message).isEqualTo("guide/troubleshooting.html#" + section.anchor());
-                    assertThat(resolves("index.html", address)).as(address).isTrue();
-                    messages++;
-                }
-            }
-            assertThat(messages).isGreaterThan(20);
-        }
-
-        @Test
-        void a_message_leads_to_the_page_that_it_names_and_an_unknown_one_nowhere() {
-            assertThat(MANUAL.placeOf("f is not supported here: see docs/sql/queries.md"))
-                    .contains("sql/queries");
-            assertThat(MANUAL.placeOf("something else")).isEmpty();
-        }
-
-        @Test
         void a_place_is_a_page_within_the_manual() {
             assertThat(MANUAL.address("docs/README.md")).contains("index.html");
             assertThat(MANUAL.address("guide/start#next")).contains("guide/start.html#next");
@@ -163,8 +134,7 @@ class ManualTest {
 
         @Test
         void an_installation_without_the_manual_explains_no_error() {
-            assertThat(new Manual(home).placeOf("no dialect for jdbc:db2: see docs/README.md"))
-                    .isEmpty();
+            assertThat(new Manual(home).address("docs/README.md")).isEmpty();
         }
     }
 }

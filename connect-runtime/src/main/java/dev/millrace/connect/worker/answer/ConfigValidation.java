@@ -75,11 +75,12 @@ public record ConfigValidation(
         }
     }
 
-    /** The value of a setting, with the errors and recommendations of the validation. */
+    /** The value of a setting, with the errors and recommendations of the validation. The problems are the errors that a user must mend. */
     public record Value(
             String name,
             @Nullable String value,
             @JsonProperty("recommended_values") List<String> recommendedValues,
             List<String> errors,
-            boolean visible) {}
+            boolean visible,
+            @JsonIgnore List<Problem> problems) {}
 }

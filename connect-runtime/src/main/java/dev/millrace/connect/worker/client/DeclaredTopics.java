@@ -7,6 +7,8 @@ import dev.millrace.connect.deploy.ApplyRequest.Topic;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +32,7 @@ public record DeclaredTopics(ClusterAdmin cluster) {
      *
      * @param errors receives a line for each topic that has another number of partitions, or that the cluster would refuse
      */
-    public List<Topic> missing(List<Topic> declared, Consumer<String> errors) {
+    public List<Topic> missing(List<Topic> declared, Consumer<Text> errors) {
         List<String> names = declared.stream().map(Topic::name).toList();
         Map<String, TopicDescription> descriptions = cluster.describe(cluster.topics().stream()
                 .filter(name -> ClaimRules.covers(names, name))
@@ -51,9 +53,9 @@ public record DeclaredTopics(ClusterAdmin cluster) {
                 try {
                     create(topic, true);
                 } catch (MissingAclException e) {
-                    errors.accept(String.valueOf(e.getMessage()));
+                    errors.accept(Text.of(e.getMessage()));
                 } catch (ConnectException e) {
-                    errors.accept(e.getMessage() + "; correct topics." + topic.name() + " in the pipeline");
+                    errors.accept(Text.of(e.getMessage() + "; correct topics." + topic.name() + " in the pipeline"));
                 }
             } else {
                 otherPartitions(topic, description).ifPresent(errors);
@@ -62,14 +64,15 @@ public record DeclaredTopics(ClusterAdmin cluster) {
         return missing;
     }
 
-    private static Optional<String> otherPartitions(Topic declared, TopicDescription found) {
+    private static Optional<Text> otherPartitions(Topic declared, TopicDescription found) {
         int count = found.partitions().size();
         return declared.partitions() == null || declared.partitions() == count
                 ? Optional.empty()
-                : Optional.of(
+                : Optional.of(Text.of(
                         "topic " + found.name() + " has " + count + " partitions and the pipeline declares "
                                 + declared.partitions()
-                                + ": change the pipeline, or delete the topic (in a run or copy, with --fresh; on workers, with delete --purge)");
+                                + ": change the pipeline, or delete the topic (in a run or copy, with --fresh; on workers, with delete --purge)",
+                        HelpPage.JOB_START.link()));
     }
 
     /** Returns a line for each declared setting that an existing topic does not have, except for those of its kind. */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.code;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -58,7 +59,9 @@ final class CodeGuard {
     }
 
     private static CodeException refusal(String cause, String remedy) {
-        return new CodeException(403, "the worker takes no code of jobs, because " + cause + ": " + remedy);
+        var refusal = new CodeException(403, "the worker takes no code of jobs, because " + cause + ": " + remedy);
+        refusal.initCause(Code.ACCESS_DENIED.error("{}", refusal.getMessage()));
+        return refusal;
     }
 
     private static boolean isLoopback(String address) {

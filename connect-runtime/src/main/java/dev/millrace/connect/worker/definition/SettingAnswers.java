@@ -3,6 +3,8 @@ package dev.millrace.connect.worker.definition;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
 import dev.millrace.connect.worker.answer.ConfigValidation.Value;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ public final class SettingAnswers {
                 .map(Setting::value)
                 .filter(judged -> judged.name().equals(name))
                 .findFirst()
-                .orElseGet(() -> new Value(name, text, List.of(), List.of(), true));
+                .orElseGet(() -> new Value(name, text, List.of(), List.of(), true, List.of()));
         settings.removeIf(setting -> setting.value().name().equals(name));
         settings.add(new Setting(
                 new Definition(
@@ -53,7 +55,8 @@ public final class SettingAnswers {
                         value.value(),
                         value.recommendedValues(),
                         value.errors(),
-                        value.visible()));
+                        value.visible(),
+                        value.problems()));
     }
 
     public static List<Setting> settings(Map<String, ConfigKey> keys, Map<String, ConfigValue> values) {
@@ -65,7 +68,7 @@ public final class SettingAnswers {
         });
         keys.forEach((name, key) -> {
             ConfigValue value = values.get(name);
-            settings.add(new Setting(definition(key), value(value == null ? new ConfigValue(name) : value, key.type)));
+            settings.add(new Setting(definition(key), value(value == null ? new ConfigValue(name) : value, key)));
         });
         return settings;
     }
@@ -86,17 +89,34 @@ public final class SettingAnswers {
                 AllowedValues.of(key));
     }
 
-    private static Value value(ConfigValue value, ConfigDef.@Nullable Type type) {
+    private static Value value(ConfigValue value, @Nullable ConfigKey key) {
+        ConfigDef.Type type = key == null ? null : key.type;
         String text = text(value.value(), type);
         List<String> recommended = value.recommendedValues().stream()
                 .map(choice -> String.valueOf(text(choice, elementOf(type))))
                 .toList();
-        return new Value(
-                value.name(),
-                text,
-                recommended,
-                value.errorMessages().stream().map(String::valueOf).toList(),
-                value.visible());
+        List<String> errors =
+                value.errorMessages().stream().map(String::valueOf).toList();
+        Problem refusal = errors.isEmpty() || key == null || key.validator == null ? null : refusal(key, value.value());
+        List<Problem> problems = new ArrayList<>();
+        for (String error : errors) {
+            if (refusal == null || !refusal.toString().equals(error)) {
+                problems.add(Problem.of(Code.INVALID_SETTING, error));
+            } else if (value.value() != null || problems.isEmpty()) {
+                problems.add(refusal); // After another error, null only stands for a missing or malformed value.
+            }
+        }
+        return new Value(value.name(), text, recommended, errors, value.visible(), problems);
+    }
+
+    /** Runs a validator again, since {@link ConfigDef} keeps only the text of its exception. Returns null for a valid value. */
+    private static @Nullable Problem refusal(ConfigKey key, @Nullable Object value) {
+        try {
+            key.validator.ensureValid(key.name, value);
+            return null;
+        } catch (RuntimeException e) { // Plugins may throw anything.
+            return Problem.from(e).orCode(Code.INVALID_SETTING);
+        }
     }
 
     private static ConfigDef.@Nullable Type elementOf(ConfigDef.@Nullable Type type) {

@@ -4,6 +4,7 @@ import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
 import dev.millrace.connect.worker.answer.ConfigValidation.Value;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,11 @@ public final class ValidationSecrets {
                 }
             }
             List<String> errors = value.errors().stream().map(hide).toList();
+            List<Problem> problems =
+                    value.problems().stream().map(problem -> problem.hide(hide)).toList();
             settings.add(new Setting(
                     setting.definition(),
-                    new Value(value.name(), text, value.recommendedValues(), errors, value.visible())));
+                    new Value(value.name(), text, value.recommendedValues(), errors, value.visible(), problems)));
         }
         return new ConfigValidation(
                 result.name(),

@@ -8,11 +8,14 @@ import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.group.Announcement;
 import dev.millrace.connect.plan.group.Grant;
 import dev.millrace.connect.plan.group.Membership;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -58,7 +61,7 @@ public final class GroupMember implements WorkerGroup {
     private final Thread thread = new Thread(this::run, "connect-group");
     private Runnable onChange = () -> {};
     private volatile @Nullable Consumer<?, ?> consumer;
-    private volatile @Nullable String error;
+    private volatile @Nullable Problem error;
     private double heartbeats;
     private volatile long contactMs;
 
@@ -177,7 +180,7 @@ public final class GroupMember implements WorkerGroup {
             heartbeats = answered;
             contactMs = clock.millis();
         } else if (error == null && clock.millis() - contactMs > silenceMsMax) {
-            lose(cutOffError());
+            lose(Problem.of(Code.STALLED, cutOffError()));
         }
     }
 
@@ -197,6 +200,10 @@ public final class GroupMember implements WorkerGroup {
     }
 
     private void lose(String reason) {
+        lose(Problem.of(Code.OTHER, reason));
+    }
+
+    private void lose(Problem reason) {
         if (!reason.equals(error)) {
             LOG.warn("{}", reason);
         }
@@ -218,7 +225,8 @@ public final class GroupMember implements WorkerGroup {
 
     @Override
     public boolean isCutOff() {
-        return cutOffError().equals(error);
+        Problem last = error;
+        return last != null && last.code() == Code.STALLED;
     }
 
     @Override
@@ -243,14 +251,14 @@ public final class GroupMember implements WorkerGroup {
 
     @Override
     public @Nullable String error() {
-        return error;
+        return Objects.toString(error, null);
     }
 
     @Override
     public void requireMembership() {
         try {
             String reason = firstAttempt.await(FIRST_JOIN.toMillis(), TimeUnit.MILLISECONDS)
-                    ? error
+                    ? error()
                     : "Group " + groupId + " does not answer: check the brokers";
             if (reason != null) {
                 throw new ConnectException(reason);

@@ -2,6 +2,9 @@ package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.contract.PluginVersion;
 import dev.millrace.rows.contract.StrictSettings;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +53,8 @@ abstract class RecordPlugin implements PluginVersion, StrictSettings {
                     parser.accept(Objects.toString(value, ""));
                 }
             } catch (IllegalArgumentException e) {
-                throw (ConfigException) new ConfigException(name + ": " + e.getMessage()).initCause(e);
+                Problem problem = Problem.of(Code.INVALID_SETTING, Term.setting(name), ": ", e.getMessage());
+                throw (ConfigException) new ConfigException(problem.toString()).initCause(problem.toException(e));
             }
         };
     }

@@ -10,6 +10,7 @@ import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -227,8 +228,11 @@ public final class OldRows implements AutoCloseable {
     }
 
     private PipelineException doubling(String cause, String table) {
-        return new PipelineException(cause + ", and rows without a key would double: pause " + name + ", empty " + table
-                + ", and repeat the command");
+        return new PipelineException(Code.MISSING_KEY.of(
+                "{}, and rows without a key would double: pause {}, empty {}, and repeat the command",
+                cause,
+                name,
+                table));
     }
 
     private void finish() {

@@ -1,9 +1,12 @@
 package dev.millrace.pipeline.operate.runner;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,5 +30,14 @@ public record OperationState(
 
     public boolean runs() {
         return report == null && error == null;
+    }
+
+    /** Returns the lines of the error as an exception, with its code. */
+    public PipelineException failure() {
+        Code known = Objects.requireNonNullElse(code, Code.OTHER);
+        return new PipelineException(String.valueOf(error)
+                .lines()
+                .map(line -> Problem.of(known, line))
+                .toList());
     }
 }

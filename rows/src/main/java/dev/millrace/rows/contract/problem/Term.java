@@ -32,6 +32,8 @@ public record Term(
         /** The message of the innermost exception, in the words of its library or plugin. */
         QUOTE,
         SETTING,
+        /** The folder or archive of a plugin. */
+        LOCATION,
         /** A line of a file. The name is the file, and the value is the number. */
         LINE,
 
@@ -60,7 +62,9 @@ public record Term(
         /** Advice that needs a pipeline file. */
         FILE_ADVICE,
         /** Advice that needs a command line. */
-        OPTION_ADVICE
+        OPTION_ADVICE,
+        /** The name is a place in the manual, as {@code millrace docs} takes it. The text may be empty. */
+        PAGE
     }
 
     public record Position(int partition, long offset) {}

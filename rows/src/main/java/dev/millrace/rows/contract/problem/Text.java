@@ -86,7 +86,9 @@ public record Text(List<Term> terms) {
 
     /** Returns whether it has more than plain words, so that a front end may word it differently. */
     public boolean hasTypedTerms() {
-        return terms.stream().anyMatch(term -> term.kind() != Term.Kind.WORDS && term.kind() != Term.Kind.QUOTE);
+        return terms.stream()
+                .map(Term::kind)
+                .anyMatch(kind -> kind != Term.Kind.WORDS && kind != Term.Kind.QUOTE && kind != Term.Kind.PAGE);
     }
 
     /** Returns the text without its first term, if a colon follows that. */

@@ -1,6 +1,8 @@
 package dev.millrace.cli.client;
 
 import dev.millrace.rows.Causes;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.security.cert.CertificateException;
@@ -13,7 +15,8 @@ final class ConnectionFailure {
     private ConnectionFailure() {}
 
     static RestException of(WorkerAddress address, IOException failure) {
-        return new RestException(RestException.NO_ANSWER, line(address, failure), failure);
+        Text text = Text.of(line(address, failure), HelpPage.CONNECTING.link());
+        return new RestException(RestException.NO_ANSWER, text, failure);
     }
 
     private static String line(WorkerAddress address, IOException failure) {

@@ -4,15 +4,21 @@ import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.manual.Manual;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.Causes;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.HelpPage;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import java.io.PrintWriter;
+import java.net.BindException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +38,8 @@ public final class ErrorLine {
         if (!isUsersToMend(exception)) {
             LOG.error("Unexpected", exception);
         }
-        List<String> lines = lines(exception);
-        lines.forEach(line -> err.println("millrace: " + TerminalText.line(line)));
-        printReadMore(err, lines, problems(exception));
+        lines(exception).forEach(line -> err.println("millrace: " + TerminalText.line(line)));
+        printReadMore(err, problems(exception));
         err.flush();
     }
 
@@ -50,23 +55,36 @@ public final class ErrorLine {
     /** Returns the same as values. */
     public static List<Problem> problems(Throwable exception) {
         List<Problem> problems =
-                exception instanceof PipelineException own ? own.problems() : List.of(Problem.from(exception));
+                exception instanceof PipelineException own ? own.problems() : List.of(withPage(exception));
         return problems.stream()
                 .map(problem -> problem.hide(KnownSecrets.OF_PROCESS::hide))
                 .toList();
     }
 
-    /** Names the manual's sections on the codes and on the lines of errors. Only on a terminal, so that scripts get the error alone. */
-    public static void printReadMore(PrintWriter err, List<String> lines, List<Problem> problems) {
+    /** The broker and the serdes state no problems, so the class of a cause chooses the page. */
+    private static Problem withPage(Throwable exception) {
+        Problem problem = Problem.from(exception);
+        if (Stream.of(BindException.class, UnresolvedAddressException.class, CertificateException.class)
+                .anyMatch(type -> Causes.include(exception, type))) {
+            return problem.withText(problem, HelpPage.CONNECTING.link());
+        }
+        return Causes.include(exception, SerializationException.class)
+                ? problem.withText(problem, HelpPage.REFUSED_ROW.link())
+                : problem;
+    }
+
+    /** Names the manual's places on problems. Only on a terminal, so that scripts get the error alone. */
+    public static void printReadMore(PrintWriter err, List<Problem> problems) {
         if (Boolean.getBoolean("millrace.terminal")) {
             Stream<String> ofCodes = problems.stream()
                     .map(Problem::code)
                     .filter(code -> code != Code.OTHER)
-                    .distinct()
                     .map(Code::placeInManual);
-            Optional<String> ofLines =
-                    lines.isEmpty() ? Optional.empty() : Manual.ofProcess().placeOf(String.join("\n", lines));
-            Stream.concat(ofCodes, ofLines.stream()).forEach(place -> err.println("Read more: millrace docs " + place));
+            Stream<String> pages = problems.stream()
+                    .flatMap(problem -> problem.text().all(Term.Kind.PAGE))
+                    .map(Term::name)
+                    .filter(place -> Manual.ofProcess().address(place).isPresent());
+            Stream.concat(ofCodes, pages).distinct().forEach(place -> err.println("Read more: millrace docs " + place));
         }
     }
 

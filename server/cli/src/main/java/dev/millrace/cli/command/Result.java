@@ -1,5 +1,6 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 
@@ -19,5 +20,12 @@ public record Result(Object json, List<String> lines, int status, List<Problem> 
 
     public Result(Object json, List<String> lines) {
         this(json, lines, 0);
+    }
+
+    /** Returns the result of a command that fails if any row has failed. */
+    public static Result ofRows(Object json, List<String> lines, long failed) {
+        return failed == 0
+                ? new Result(json, lines)
+                : new Result(json, lines, 1, List.of(Code.BAD_ROW.of("{} failed", failed)));
     }
 }

@@ -29,7 +29,7 @@ public abstract class ResultCommand extends Command {
         Result result = run(invocation);
         List<String> lines = json ? List.of(new ObjectMapper().writeValueAsString(result.json())) : result.lines();
         lines.forEach(line -> invocation.out().println(TerminalText.line(line)));
-        ErrorLine.printReadMore(invocation.err(), result.status() == 0 ? List.of() : result.lines(), result.problems());
+        ErrorLine.printReadMore(invocation.err(), result.problems());
         return result.status();
     }
 }

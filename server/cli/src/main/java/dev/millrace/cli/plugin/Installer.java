@@ -3,6 +3,8 @@ package dev.millrace.cli.plugin;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginFolders;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -133,7 +136,9 @@ public final class Installer {
                     try {
                         usable.add(plugin.ask(instance -> plugin.className()));
                     } catch (ConnectException e) {
-                        failures.add(String.valueOf(e.getMessage()).replace(plugin.location(), artifact.toString()));
+                        failures.add(Problem.from(e).text().terms().stream()
+                                .map(term -> term.kind() == Term.Kind.LOCATION ? artifact.toString() : term.text())
+                                .collect(Collectors.joining()));
                     }
                 }
             }

@@ -1,6 +1,5 @@
 package dev.millrace.cli.run;
 
-import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.runner.HeldParts;
@@ -76,7 +75,7 @@ record WidenedQueries(PipelinePart part, MillraceServer server, CountDownLatch s
         OperationState state = recompute(job, false);
         OperationReport report = state.report();
         if (report == null) {
-            throw new PipelineException(String.valueOf(state.error()).lines().toList());
+            throw state.failure();
         }
         report.warnings().forEach(warning -> console.line("warning: " + warning));
         return report.figures().get("jobs") instanceof Collection<?> jobs ? jobs : List.of();

@@ -1,6 +1,7 @@
 package dev.millrace.operations.cluster;
 
 import dev.millrace.rows.NearestName;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collection;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,10 @@ public final class ClusterException extends KafkaException {
 
     public static ClusterException refused(String message) {
         return new ClusterException(Kind.REFUSED, message, null);
+    }
+
+    public static ClusterException refused(Problem problem) {
+        return problem.inside((message, cause) -> new ClusterException(Kind.REFUSED, message, cause));
     }
 
     /** Returns the error for a name that is not among the known ones. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.pipeline.sql.QueryPlanners;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.OrderedQuery;
 import dev.millrace.sql.plan.Query;
@@ -148,8 +149,9 @@ public final class LiveQuery {
     }
 
     private static ClusterException tooLarge(Options options) {
-        return ClusterException.refused("the query needs more than " + (options.bytesMax() >> 20)
-                + " MB of memory: ask for fewer rows or groups, or make it a job with sql, whose state is on disk");
+        return ClusterException.refused(Code.OUT_OF_MEMORY.of(
+                "the query needs more than {} MB of memory: ask for fewer rows or groups, or make it a job with sql, whose state is on disk",
+                options.bytesMax() >> 20));
     }
 
     public QueryResult result() {

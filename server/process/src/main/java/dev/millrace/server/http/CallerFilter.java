@@ -3,6 +3,7 @@ package dev.millrace.server.http;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.rest.ErrorMapper;
+import dev.millrace.rows.contract.problem.Code;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import io.undertow.util.AttachmentKey;
@@ -55,6 +56,7 @@ public final class CallerFilter implements ContainerRequestFilter {
         Response.Status status = Response.Status.FORBIDDEN;
         request.abortWith(Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
+                .header(ErrorMapper.PROBLEM, Code.ACCESS_DENIED)
                 .entity(new ErrorMapper.Body(status.getStatusCode(), message))
                 .build());
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.millrace.connect.rest.ErrorMapper;
+import dev.millrace.rows.contract.problem.Code;
 import io.undertow.util.StatusCodes;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -41,6 +42,7 @@ final class JsonSizeFilter implements ContainerRequestFilter {
             int status = StatusCodes.REQUEST_ENTITY_TOO_LARGE;
             request.abortWith(Response.status(status)
                     .type(MediaType.APPLICATION_JSON)
+                    .header(ErrorMapper.PROBLEM, Code.OTHER)
                     .entity(new ErrorMapper.Body(
                             status,
                             "The body has an object with more than " + MEMBERS_MAX + " members: send a smaller one"))

@@ -2,9 +2,11 @@ package dev.millrace.server.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.millrace.connect.rest.ErrorMapper;
+import dev.millrace.rows.contract.problem.Code;
 import io.undertow.io.IoCallback;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.HttpString;
 
 /** Answers requests that don't reach the JAX-RS resources, with the same form of body as the resources' errors. */
 final class Refusal {
@@ -25,6 +27,7 @@ final class Refusal {
 
     static void send(HttpServerExchange exchange, int status, String message, IoCallback sent)
             throws JsonProcessingException {
+        exchange.getResponseHeaders().put(new HttpString(ErrorMapper.PROBLEM), Code.OTHER.name());
         JsonAnswer.send(exchange.setStatusCode(status), new ErrorMapper.Body(status, message), sent);
     }
 }

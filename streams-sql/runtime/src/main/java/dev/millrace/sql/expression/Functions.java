@@ -1,6 +1,5 @@
 package dev.millrace.sql.expression;
 
-import dev.millrace.rows.Printable;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
@@ -126,8 +125,7 @@ public final class Functions {
 
     private static Expression resolve(String name, List<Expression> arguments) {
         if (Family.names().noneMatch(name::equals)) {
-            throw new SqlException(
-                    "the function " + Printable.line(name) + " is unknown: " + Types.hint(name, names()));
+            throw Types.unknown("function", name, names());
         }
         List<Expression> all = new ArrayList<>(arguments);
         if (name.startsWith("jsonb_") && !all.isEmpty() && all.get(0).type().kind() == ValueType.STRING) {

@@ -1,6 +1,7 @@
 package dev.millrace.sql.expression;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.HelpPage;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression.Call;
@@ -39,7 +40,7 @@ final class TimeFields {
     private static final Set<String> UNBOUNDED = Set.of("epoch", "year", "isoyear", "decade", "century", "millennium");
     private static final Set<String> FRACTIONAL = Set.of("epoch", "second", "millisecond");
     private static final Text NO_UNIT =
-            Text.withRemedy("is no supported unit for this type", "see docs/sql/functions.md");
+            Text.withRemedy("is no supported unit for this type", HelpPage.SQL_FUNCTIONS.advice());
 
     private TimeFields() {}
 

@@ -1,6 +1,7 @@
 package dev.millrace.sql.expression;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.HelpPage;
 import dev.millrace.rows.contract.problem.Text;
 import java.time.LocalDateTime;
 import java.time.Month;
@@ -34,7 +35,7 @@ final class TimeFormat {
     private static final Set<String> READABLE =
             Set.of("YYYY YY MM MON MONTH DD HH24 HH12 HH MI SS MS US AM PM".split(" "));
     private static final Text UNSUPPORTED =
-            Text.withRemedy("is a format with an unsupported part", "see docs/sql/functions.md");
+            Text.withRemedy("is a format with an unsupported part", HelpPage.SQL_FUNCTIONS.advice());
     private static final String MISMATCH = "does not match the format";
     private static final int NAME_WIDTH = 9;
 

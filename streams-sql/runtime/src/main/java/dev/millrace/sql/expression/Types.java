@@ -2,6 +2,8 @@ package dev.millrace.sql.expression;
 
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -76,15 +78,16 @@ final class Types {
         }
         ValueType kind = BY_NAME.get(name);
         if (kind == null) {
-            throw new SqlException("the type " + Printable.line(name) + " is unknown: " + hint(name, BY_NAME.keySet()));
+            throw unknown("type", name, BY_NAME.keySet());
         }
         return name.equals("jsonb") ? SqlType.JSONB : SqlType.of(kind);
     }
 
-    static String hint(String name, Set<String> known) {
-        return NearestName.of(name, known)
-                .map(nearest -> "did you mean " + nearest + "?")
-                .orElse("see docs/sql/functions.md");
+    static SqlException unknown(String noun, String name, Set<String> known) {
+        Text hint = NearestName.of(name, known)
+                .map(nearest -> Text.of("did you mean " + nearest + "?"))
+                .orElse(Text.of(HelpPage.SQL_FUNCTIONS.advice()));
+        return new SqlException(Text.of("the " + noun + " " + Printable.line(name) + " is unknown: ", hint));
     }
 
     static String name(SqlType type) {

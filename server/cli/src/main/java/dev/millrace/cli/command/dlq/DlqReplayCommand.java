@@ -52,7 +52,7 @@ public final class DlqReplayCommand extends RestCommand {
                 + count(replay.duplicates(), "skipped as duplicates")
                 + count(replay.failed(), "failed and still in the queue")
                 + count(replay.remaining(), "left for the next replay"));
-        return new Result(replay, lines, replay.failed() == 0 ? 0 : 1);
+        return Result.ofRows(replay, lines, replay.failed());
     }
 
     private static String count(long letters, String label) {

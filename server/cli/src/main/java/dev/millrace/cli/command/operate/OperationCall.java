@@ -8,17 +8,13 @@ import dev.millrace.cli.command.Prompts;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.run.Console;
-import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.runner.OperationState;
 import dev.millrace.pipeline.operate.runner.Operations;
-import dev.millrace.rows.contract.problem.Code;
-import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.logging.StopHook;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Takes an operation from its dry run, over the user's consent and its progress, to its report. One thread. */
@@ -88,11 +84,7 @@ public record OperationCall(Invocation invocation, Operations operations) {
             console.clearProgress();
         }
         if (state.report() == null) {
-            Code code = Objects.requireNonNullElse(state.code(), Code.OTHER);
-            throw new PipelineException(String.valueOf(state.error())
-                    .lines()
-                    .map(line -> Problem.of(code, line))
-                    .toList());
+            throw state.failure();
         }
         return state.report();
     }

@@ -107,7 +107,7 @@ public final class PreviewCommand extends ResultCommand {
         }
         long failed = count(records, "error");
         lines.add("records: " + records.size() + ", dropped: " + count(records, "dropped") + ", failed: " + failed);
-        return new Result(Map.of("records", records), lines, failed == 0 ? 0 : 1);
+        return Result.ofRows(Map.of("records", records), lines, failed);
     }
 
     /** A text file, a JSON file and a folder are data if they declare no connector. */

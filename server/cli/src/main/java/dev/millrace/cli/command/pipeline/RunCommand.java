@@ -14,12 +14,14 @@ import dev.millrace.cli.run.RunOptions;
 import dev.millrace.cli.run.RunStep;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import dev.millrace.server.logging.StopHook;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -170,10 +172,12 @@ public final class RunCommand extends Command {
         }
         out.flush();
         report.errors().forEach(error -> ErrorLine.print(invocation.err(), new UserError(error)));
-        List<Problem> warnings = report.parts().stream()
-                .flatMap(part -> part.problems().stream())
-                .toList();
-        ErrorLine.printReadMore(invocation.err(), List.of(), warnings);
+        List<Problem> problems = new ArrayList<>();
+        report.parts().forEach(part -> problems.addAll(part.problems()));
+        if (report.failed() && report.parts().stream().anyMatch(part -> part.setAside() > 0)) {
+            problems.add(Code.BAD_ROW.of("rows were set aside"));
+        }
+        ErrorLine.printReadMore(invocation.err(), problems);
     }
 
     private static RunOptions options(Invocation invocation) throws UsageException {

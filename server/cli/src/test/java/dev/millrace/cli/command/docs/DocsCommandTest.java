@@ -4,10 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.ErrorLine;
+import dev.millrace.manual.Manual;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.server.Main;
 import dev.millrace.server.UserError;
+import dev.millrace.sql.plan.SqlException;
 import dev.millrace.testing.ChildProcess;
 import dev.millrace.testing.FreePorts;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +61,40 @@ class DocsCommandTest {
         assertThat(millrace(1, true, get))
                 .endsWith("Read more: millrace docs guide/troubleshooting#cant-connect-or-log-in");
         assertThat(millrace(1, false, get)).last().asString().startsWith("millrace: ");
+    }
+
+    @Test
+    void each_page_that_a_problem_names_is_in_the_manual() {
+        var manual = new Manual(Path.of("../.."));
+        Map<String, byte[]> site = manual.site();
+
+        assertThat(HelpPage.values()).allSatisfy(page -> {
+            String[] address = manual.address(page.link().name()).orElseThrow().split("#", -1);
+            assertThat(site.get(address[0]))
+                    .asString(UTF_8)
+                    .contains(address.length == 1 ? "<h1" : "id=\"" + address[1] + '"');
+        });
+    }
+
+    @Test
+    void the_page_of_an_error_comes_from_its_terms_and_causes_and_not_from_its_words() {
+        SqlException typed = new SqlException(Text.of("f: ", HelpPage.SQL_QUERIES.advice())).at(2);
+        String message = "line 2: " + typed.getMessage();
+
+        assertThat(pages(new UserError(message, typed))).containsExactly("sql/queries");
+        assertThat(pages(new UserError(message))).isEmpty();
+        assertThat(pages(new UserError("no port", new BindException())))
+                .containsExactly("guide/troubleshooting#cant-connect-or-log-in");
+    }
+
+    /** Returns the pages of an error that has travelled as JSON. */
+    private static List<String> pages(Exception error) {
+        JsonNode sent = new ObjectMapper().valueToTree(ErrorLine.problems(error).get(0));
+        return RestClient.as(sent, Problem.class)
+                .text()
+                .all(Term.Kind.PAGE)
+                .map(Term::name)
+                .toList();
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.millrace.sql.planner.bind;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 
 import dev.millrace.rows.NearestName;
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.SqlException;
 import java.util.Locale;
@@ -20,7 +22,7 @@ final class Unsupported {
         } else if (!function.equals(function.toLowerCase(Locale.ROOT))
                 || function.equals("rollup")
                 || function.equals("cube")) {
-            throw new SqlException(function + " is not supported here: see docs/sql/queries.md");
+            throw new SqlException(Text.of(function, " is not supported here: ", HelpPage.SQL_QUERIES.advice()));
         } else if (Rankings.KINDS.containsKey(function)) {
             throw new SqlException(function + "() needs an order: add OVER (ORDER BY ...)");
         } else if (TableFunctions.WINDOWS.containsKey(function)) {

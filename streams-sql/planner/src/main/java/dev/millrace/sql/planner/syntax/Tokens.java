@@ -1,5 +1,7 @@
 package dev.millrace.sql.planner.syntax;
 
+import dev.millrace.rows.contract.problem.HelpPage;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.SqlException;
 import java.util.ArrayList;
 import java.util.List;
@@ -222,8 +224,8 @@ final class Tokens {
                 signs("over", "(", "order", "by");
                 isSorted = true;
             } else if (function.image != null && words.skip("order", "by")) {
-                throw new SqlException(
-                        "%.40s() with ORDER BY is not supported: see docs/sql/queries.md".formatted(name));
+                throw new SqlException(Text.of(
+                        "%.40s() with ORDER BY is not supported: ".formatted(name), HelpPage.SQL_QUERIES.advice()));
             } else if (name.equals("trim") && afterOperand && words.skip("from")) {
                 function.image = function.image.toUpperCase(Locale.ROOT);
                 signs(",");

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a relation with {@link KeysetQueries}, within the task's {@link HeapShare}. Only groups have wide rows. */
@@ -128,7 +127,7 @@ public final class KeysetRows implements SortedRows {
 
     private void makeRoom(Key key, long bytes) {
         if (bytes > HeapShare.ROW_BYTES_MAX) {
-            throw new ConnectException(String.format(
+            String message = String.format(
                     Locale.ROOT,
                     "%s has %.1f MB, and the limit is %.1f MB, a twentieth of the heap; leave the wide column out with a"
                             + " query, or raise the heap (MILLRACE_HEAP)",
@@ -136,7 +135,8 @@ public final class KeysetRows implements SortedRows {
                             ? "a row"
                             : "the row at " + Printable.line(key.values().toString()),
                     bytes / 1e6,
-                    HeapShare.ROW_BYTES_MAX / 1e6));
+                    HeapShare.ROW_BYTES_MAX / 1e6);
+            throw Code.ROW_TOO_LARGE.error("{}", message);
         }
         heap.takeTurn(reader.subject());
     }

@@ -14,7 +14,7 @@ import { HIDDEN, itemsOf } from './config.js';
  * @property {string[]} [allowed] the values that its validator lists
  */
 /** @typedef {{name: string, value: string | null, recommended_values: string[], errors: string[], visible: boolean}} Verdict */
-/** @typedef {{configs: {definition: Definition | null, value: Verdict}[]}} Validation */
+/** @typedef {{configs: {definition: Definition | null, value: Verdict}[], config?: Config}} Validation the answer for a config */
 /** @typedef {Definition & {choices: string[], errors: string[], secret: boolean, unknown: boolean}} Field */
 /** @typedef {{title: string, fields: Field[], chain?: 'transforms' | 'predicates', open?: boolean}} Group */
 
@@ -51,7 +51,8 @@ export function fieldsOf(definitions, validation, config) {
   const judged = new Map(validation?.configs.map(setting => [setting.value.name, setting]));
   return [...new Set([...own.keys(), ...judged.keys(), ...Object.keys(config)])].flatMap(name => {
     const { definition = own.get(name), value: verdict } = judged.get(name) ?? {};
-    const errors = verdict?.errors ?? [];
+    const missing = definition?.required && validation?.config && !Object.hasOwn(validation.config, name);
+    const errors = (verdict?.errors ?? []).map((error, index) => missing && index === 0 ? 'This setting is required' : error);
     const given = Object.hasOwn(config, name);
     // The worker defines an unknown setting without a group, and with its warning as the documentation.
     const unknown = !own.has(name) && Boolean(definition) && !definition?.group && !CONVERTER.test(name) && !CLIENT.test(name);

@@ -14,7 +14,6 @@ import { HIDDEN, itemsOf } from './config.js';
 /** Settings whose values usually have several lines. */
 const LONG = /(^|\.)(query|set|condition|description)$/;
 const CHOICES_SHOWN_MAX = 40;
-const MISSING = /^Missing required configuration ".*" which has no default value\.$/;
 
 /**
  * Returns the label of a choice. A class shows its own name first.
@@ -85,7 +84,7 @@ export function Setting({ field, form, prefix = '' }) {
         <div class="control"><${Control} field=${field} form=${form} attributes=${attributes} /></div>
         ${field.type === 'LIST' && field.choices.length > 0 && html`<${ListChoices} field=${field} form=${form} />`}
         <div id="${id}-errors" aria-live="polite">
-          ${errors.map(error => html`<p class="field-error">${error.replace(MISSING, 'This setting is required')}</p>`)}
+          ${errors.map(error => html`<p class="field-error">${error}</p>`)}
           ${field.unknown && html`<p class="small toned warn">${documentation}</p>`}
         </div>
       </div>

@@ -15,7 +15,8 @@ export function useValidation(config, isHeld) {
   const validated = sent.current;
   const last = useRef(/** @type {import('./fields.js').Validation | undefined} */ (undefined));
   const { data, error, loading } = usePoll(
-    async signal => validated && api.put(path`/connector-plugins/${validated['connector.class']}/config/validate`, validated, { signal }),
+    async signal => validated && api.put(path`/connector-plugins/${validated['connector.class']}/config/validate`, validated, { signal })
+      .then(answer => ({ ...answer, config: validated })),
     [validated], { intervalMs: 0 });
   last.current = data ?? last.current;
   const held = isHeld(validated ?? config);
