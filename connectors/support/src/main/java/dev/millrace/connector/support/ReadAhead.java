@@ -96,7 +96,17 @@ public final class ReadAhead<T> {
      * @throws CancellationException when the queue is closed
      */
     public synchronized void awaitWorker() {
-        waitAsReader(() -> batches.isEmpty() && !workerHasBatch, Long.MAX_VALUE);
+        awaitWorker(Long.MAX_VALUE);
+    }
+
+    /** Like {@link #awaitWorker()}, but returns false if the worker is still busy after the time. */
+    public synchronized boolean awaitWorker(long waitMs) {
+        waitAsReader(this::isWorkerFree, waitMs);
+        return isWorkerFree();
+    }
+
+    private boolean isWorkerFree() {
+        return batches.isEmpty() && !workerHasBatch;
     }
 
     private void waitAsReader(BooleanSupplier condition, long waitMs) {

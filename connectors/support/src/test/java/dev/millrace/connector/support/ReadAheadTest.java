@@ -26,6 +26,18 @@ class ReadAheadTest {
     }
 
     @Test
+    void the_worker_is_busy_with_a_batch_until_it_polls_again() throws Exception {
+        queue.put("first");
+        assertThat(queue.awaitWorker(0)).isFalse();
+
+        queue.poll(0);
+        assertThat(queue.awaitWorker(0)).isFalse();
+
+        queue.poll(0);
+        assertThat(queue.awaitWorker(0)).isTrue();
+    }
+
+    @Test
     void a_failure_comes_after_the_batches_before_it_and_is_no_end_of_the_input() throws Exception {
         queue.start("reader", () -> {
             queue.put("first");

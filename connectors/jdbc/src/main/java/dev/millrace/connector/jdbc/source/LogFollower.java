@@ -210,26 +210,33 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (readings.holdsLog()) {
             outlet.queue().awaitClose(READING_STEP_MS / 4);
         } else {
-            event = log.next(
-                    !batches.isEmpty()
-                            ? 1
-                            : readings.isActive() || !isWhole || !isConsistent || !mark.getAsBoolean()
-                                    ? READING_STEP_MS
-                                    : IDLE_WAIT_MS);
+            event = log.next(waitMs());
         }
         if (event != null) {
             take(event, nowMs);
         }
         if (batches.isFull(isWhole) || (isWhole && isDue(nowMs - sentAtMs, event == null))) {
             flush();
+        } else if (event == null && isWhole && !batches.isEmpty()) {
+            outlet.queue().awaitWorker(1); // The changes that come meanwhile join this batch, and share its commit.
         }
+    }
+
+    /** Whole transactions wait for further ones only in a backlog. */
+    private long waitMs() {
+        if (!batches.isEmpty()) {
+            return isWhole && mark.getAsBoolean() ? 0 : 1;
+        }
+        return readings.isActive() || !isWhole || !isConsistent || !mark.getAsBoolean()
+                ? READING_STEP_MS
+                : IDLE_WAIT_MS;
     }
 
     private boolean isDue(long ageMs, boolean logPauses) {
         if (batches.isEmpty() || owesCommit) {
             return owesCommit || ageMs >= IDLE_STORE_MS;
         }
-        return ageMs >= GATHER_MS || (logPauses && outlet.queue().isEmpty());
+        return ageMs >= GATHER_MS || (logPauses && outlet.queue().awaitWorker(0));
     }
 
     private void take(LogEvent event, long nowMs) throws SQLException {
