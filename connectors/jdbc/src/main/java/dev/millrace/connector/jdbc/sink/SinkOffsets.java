@@ -98,6 +98,8 @@ final class SinkOffsets {
 
     private List<String> columns = COLUMNS.stream().map(Column::name).toList();
 
+    private final KeptStatement markUpdate = new KeptStatement(this::updateOfMark);
+
     SinkOffsets(Database database, JdbcSinkConfig config) {
         this.database = database;
         this.dialect = config.dialect();
@@ -131,6 +133,7 @@ final class SinkOffsets {
         if (found != null) {
             table = found.name();
             columns = names(found);
+            markUpdate.invalidate();
         }
         return found != null;
     }
@@ -330,8 +333,7 @@ final class SinkOffsets {
     void move(Handle handle, Function<TopicPartition, @Nullable Mark> from, Map<TopicPartition, Mark> to)
             throws SQLException {
         List<TopicPartition> batched = new ArrayList<>();
-        String sql = dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
-        try (PreparedStatement update = handle.getConnection().prepareStatement(sql)) {
+        markUpdate.use(handle.getConnection(), update -> {
             for (Map.Entry<TopicPartition, Mark> mark : to.entrySet()) {
                 TopicPartition partition = mark.getKey();
                 Mark known = from.apply(partition);
@@ -357,7 +359,11 @@ final class SinkOffsets {
                     throw new MovedException(batched.get(i));
                 }
             }
-        }
+        });
+    }
+
+    private String updateOfMark() {
+        return dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
     }
 
     /** Moves a mark without any rows, unless another task has moved it. The next write then notices that. */
