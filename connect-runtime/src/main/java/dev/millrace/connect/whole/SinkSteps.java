@@ -126,8 +126,10 @@ public final class SinkSteps {
         if (!ends.isEmpty() || !whole.holdsStepped() || version == null) {
             return timeoutMs;
         }
+        boolean mayHavePlainRecords =
+                silentSinceMs == Long.MAX_VALUE && !whole.plainPartitions().isEmpty();
         try {
-            positions().awaitChange(version, silentSinceMs == Long.MAX_VALUE ? 0 : Math.min(timeoutMs, WAIT_MS_MAX));
+            positions().awaitChange(version, mayHavePlainRecords ? 0 : Math.min(timeoutMs, WAIT_MS_MAX));
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }

@@ -139,19 +139,23 @@ public final class PositionStore implements StorageLog.Reader {
     }
 
     @Override
-    public void read(ConsumerRecord<byte[], byte[]> record) {
+    public boolean isAhead() {
+        return log != null && workers.get().size() <= 1;
+    }
+
+    @Override
+    public synchronized void read(ConsumerRecord<byte[], byte[]> record) {
+        if (appliedEarly.remove(record.offset())) {
+            return;
+        }
         try {
             Key key = JSON.readValue(record.key(), Key.class);
             Class<? extends PositionRecord> type = key.kind().equals(CLAIM)
                     ? Claim.class
                     : key.kind().startsWith(NOTE) ? Posting.class : Announcement.class;
             PositionRecord value = record.value() == null ? null : JSON.readValue(record.value(), type);
-            synchronized (this) {
-                if (!appliedEarly.remove(record.offset())) {
-                    image.apply(key.connector(), value, record.offset(), record.timestamp());
-                    onChange();
-                }
-            }
+            image.apply(key.connector(), value, record.offset(), record.timestamp());
+            onChange();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -50,6 +50,7 @@ public final class StorageLog implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofSeconds(5);
     private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_BUNCHES = Duration.ofMillis(50);
     private static final Duration CLOSE = Duration.ofSeconds(5);
 
     /** For one write, or for reading to the end once. */
@@ -69,6 +70,11 @@ public final class StorageLog implements AutoCloseable {
     /** Receives the records of a topic on the log's thread, in the order of each partition. */
     public interface Reader {
         void read(ConsumerRecord<byte[], byte[]> record);
+
+        /** Returns whether it learns of all its topic's records without this log. A stream of them is then fetched in bunches. */
+        default boolean isAhead() {
+            return false;
+        }
     }
 
     private static final class ReadToEnd {
@@ -169,6 +175,7 @@ public final class StorageLog implements AutoCloseable {
         ReadToEnd request = new ReadToEnd(topic, ends);
         requests.add(request);
         consumer.wakeup();
+        LockSupport.unpark(thread);
         if (closing.getCount() == 0) {
             request.done.completeExceptionally(new ConnectException("The worker is stopping"));
         }
@@ -232,6 +239,11 @@ public final class StorageLog implements AutoCloseable {
                 }
                 error = null;
                 endReadsToEnd();
+                if (underWay.isEmpty()
+                        && requests.isEmpty()
+                        && records.partitions().stream().anyMatch(this::isReaderAhead)) {
+                    LockSupport.parkNanos(BETWEEN_BUNCHES.toNanos());
+                }
             } catch (WakeupException e) {
                 LOG.trace("Woken to look at requests");
             } catch (TopicAuthorizationException e) {
@@ -248,6 +260,11 @@ public final class StorageLog implements AutoCloseable {
         underWay.forEach(request -> request.done.completeExceptionally(stopping));
         // The consumer has nothing to commit, and would wait for the end of its last fetch.
         consumer.close(CloseOptions.timeout(Duration.ZERO));
+    }
+
+    private boolean isReaderAhead(TopicPartition partition) {
+        Reader reader = readers.get(partition.topic());
+        return reader != null && reader.isAhead();
     }
 
     /** Fails the waiting reads, which would time out without a reason. */
