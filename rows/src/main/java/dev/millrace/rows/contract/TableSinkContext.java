@@ -41,6 +41,24 @@ public interface TableSinkContext {
     }
 
     /**
+     * Names all topics whose old rows the writer is replacing, in place of those of its last call. One task then gets all partitions of such a
+     * topic, and a sink with steps gets its first records in one step. Call it outside a step.
+     *
+     * @return false if this worker can't tell when a topic is {@link #completed}
+     */
+    default boolean replace(Set<String> topics) {
+        return false;
+    }
+
+    /**
+     * Returns the replaced topics that the present step completes, even if it has no records. In a sink without steps, an empty batch
+     * completes them. A topic is complete at its first position, or else when its sources and jobs have caught up.
+     */
+    default Set<String> completed() {
+        return Set.of();
+    }
+
+    /**
      * Reports a row that the target refuses outside a step, in such a sink. After true, the task throws a
      * RetriableException. Once a later record supersedes the row, the worker closes and opens the partitions, and goes on without it.
      */
