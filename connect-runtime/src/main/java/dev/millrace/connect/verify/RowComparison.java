@@ -31,6 +31,9 @@ public final class RowComparison implements RowSides, AutoCloseable {
     /** The first group of a key, with the records of which only the last counts. */
     private static final long OF_KEY = Long.MIN_VALUE;
 
+    /** Marks the reference of a found row, which is thus sorted behind the expected ones even if it comes first. */
+    private static final long FOUND = 1L << 62;
+
     /**
      * The first rows of a table without a key are always compared. If their values change with each reading, no bucket in doubt has them.
      * A new key is no such sign: the row of a queue may be gone before its source looks.
@@ -50,6 +53,9 @@ public final class RowComparison implements RowSides, AutoCloseable {
     /** The identities of the differing rows that have had no later record. */
     private final HashFile open;
 
+    /** The identities of the rows that are {@linkplain #written written}. */
+    private final HashFile written;
+
     private long openCount;
 
     RowComparison(RowHasher hashes, LongPredicate isInDoubt, Supplier<Scratch> files, boolean keepsOtherColumns) {
@@ -61,6 +67,7 @@ public final class RowComparison implements RowSides, AutoCloseable {
         this.rows = new RowFile(rowFile);
         this.tuples = new ExternalSort(hashFile, VALUE + 1, ExternalSort.Limits.USUAL);
         this.open = new HashFile(hashFile);
+        this.written = new HashFile(hashFile);
     }
 
     @Override
@@ -82,15 +89,25 @@ public final class RowComparison implements RowSides, AutoCloseable {
         }
     }
 
+    /** Expects the row of a record that the sink had written when its target was read. */
+    public void written(TargetRow row) {
+        expected(row);
+        written.add(identity(row));
+    }
+
+    public boolean isWritten(TargetRow row) {
+        return written.contains(identity(row));
+    }
+
     @Override
     public void found(TargetRow row) {
         hashes.compute(row);
         if (isInDoubt.test(hashes.key)) {
-            tuples.add(hashes.key, hashes.row, rows.add(row), -1);
+            tuples.add(hashes.key, hashes.row, rows.add(row) | FOUND, -1);
         }
     }
 
-    private static boolean isKnownByKey(TargetRow row) {
+    public static boolean isKnownByKey(TargetRow row) {
         return row.layout().keys() > 0 && row.effect() != TargetRow.Effect.ADDS;
     }
 
@@ -181,7 +198,7 @@ public final class RowComparison implements RowSides, AutoCloseable {
             long[] tuple = sorted.next();
             surplus = tuple[VALUE] == 0 ? Math.max(0, surplus - 1) : surplus + tuple[VALUE];
             expected = tuple[VALUE] > 0 ? tuple[REFERENCE] : expected;
-            found = tuple[REFERENCE];
+            found = tuple[REFERENCE] & ~FOUND;
         }
         for (; surplus > 0; surplus--) {
             pairs.missing(rows.get(expected));

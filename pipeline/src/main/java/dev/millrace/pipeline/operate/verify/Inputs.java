@@ -142,6 +142,9 @@ final class Inputs {
         Map<ByteBuffer, DataException> bad = new HashMap<>();
         Set<String> histories = new HashSet<>();
         boolean isWhole = sink.topics().read(topic, record -> {
+            if (sink.topics().isNew(record)) {
+                return true;
+            }
             try {
                 sink.expect(topic, sink.sink().delivered(record), (same, delivered, row) -> {
                     if (!bad.isEmpty() && record.key() != null && row.effect() != TargetRow.Effect.ADDS) {

@@ -87,6 +87,7 @@ final class Inspection implements AutoCloseable {
         for (SinkCheck sink : doubtful) {
             pulse.step("comparing the rows of " + sink.part.connector());
             sink.attempt(() -> {
+                sink.readWritten();
                 var hasExtraRows = new AtomicBoolean();
                 sink.comparison().end(difference -> {
                     pulse.onRow();

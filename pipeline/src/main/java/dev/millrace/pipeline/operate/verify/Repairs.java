@@ -6,6 +6,7 @@ import dev.millrace.connect.verify.RowBag;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,8 @@ final class Repairs {
     void mend(SinkCheck sink, Predicate<TargetRow> mayMend, Inputs inputs, Pulse pulse) throws InterruptedException {
         try (ContextClassLoader ignored = sink.sink().enter();
                 TargetRepair repair = sink.sink().target().repair()) {
-            sink.readChanges();
+            // A repair would undo the new records.
+            sink.readNew(new HashMap<>(), (record, row) -> sink.comparison().onTheWay(row));
             RowBag wanted = sink.comparison().newBag();
             Set<String> unsteady = unsteadyTables(sink, mayMend, pulse);
             pulse.step("removing rows of " + sink.part.connector());

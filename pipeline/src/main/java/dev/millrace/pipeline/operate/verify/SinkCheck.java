@@ -24,8 +24,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -56,6 +58,10 @@ final class SinkCheck implements AutoCloseable {
     /** The tables that may rightly have further rows, with the reason. */
     final Map<String, String> partial = new HashMap<>();
 
+    /** The sink's offsets in the state in which each table was read; none if the target does not tell. */
+    private final Map<String, Map<TopicPartition, Long>> offsetsByTable = new HashMap<>();
+
+    private final Map<TopicPartition, Long> nextChanges = new HashMap<>();
     private final RunningWorker worker;
     private final List<String> wantedTables;
     private @Nullable OpenSink sink;
@@ -209,11 +215,11 @@ final class SinkCheck implements AutoCloseable {
             if (wants(table)) {
                 pulse.step("reading " + table + " of " + part.connector());
                 Findings.Table figures = findings.table(table);
-                sink().target().read(table, row -> {
+                offsetsByTable.put(table, sink().target().readAtOffsets(table, row -> {
                     figures.rows++;
                     sides.found(row);
                     pulse.onRow();
-                });
+                }));
             }
         }
         sink().target().omissions().forEach(findings::note);
@@ -229,15 +235,37 @@ final class SinkCheck implements AutoCloseable {
         return reason == null;
     }
 
-    /** Drops the differences of the rows that have had a record since the comparison began. */
+    /** Expects the new records that the sink had written when their table was read. A source's reading may have had a row without a key. */
+    void readWritten() {
+        readNew(new HashMap<>(), (record, row) -> {
+            if (SinkTopics.isBefore(offsetsOf(row), record)
+                    && (fromTopics.contains(record.topic()) || RowComparison.isKnownByKey(row))) {
+                comparison().written(row);
+            }
+        });
+    }
+
+    /** Drops the differences of the rows with a new record, unless the sink's offsets tell the row that the target must have had. */
     void readChanges() {
-        topics().readNew(record -> {
+        readNew(nextChanges, (record, row) -> {
+            boolean isKnown = fromTopics.contains(record.topic())
+                    ? !offsetsOf(row).isEmpty()
+                    : comparison().isWritten(row);
+            if (!isKnown && comparison().onTheWay(row)) {
+                findings.table(row.layout().table()).changing++;
+            }
+        });
+    }
+
+    private Map<TopicPartition, Long> offsetsOf(TargetRow row) {
+        return offsetsByTable.getOrDefault(row.layout().table(), Map.of());
+    }
+
+    /** See {@link SinkTopics#readNew}. */
+    void readNew(Map<TopicPartition, Long> next, BiConsumer<ConsumerRecord<?, ?>, TargetRow> rows) {
+        topics().readNew(next, record -> {
             try {
-                expect(record.topic(), sink().delivered(record), (same, delivered, row) -> {
-                    if (comparison().onTheWay(row)) {
-                        findings.table(row.layout().table()).changing++;
-                    }
-                });
+                expect(record.topic(), sink().delivered(record), (same, delivered, row) -> rows.accept(record, row));
             } catch (DataException e) {
                 findings.note("a new record of " + record.topic() + " can't become a row");
             }

@@ -36,8 +36,18 @@ final class SinkTopics implements AutoCloseable {
         marks.putAll(reader.ends(partitions().stream().filter(chosen).toList()));
     }
 
-    void readNew(Consumer<ConsumerRecord<byte[], byte[]>> records) {
-        reader.follow(partitions(), marks, records);
+    boolean isNew(ConsumerRecord<?, ?> record) {
+        return !marks.isEmpty() && !isBefore(marks, record);
+    }
+
+    static boolean isBefore(Map<TopicPartition, Long> offsets, ConsumerRecord<?, ?> record) {
+        return record.offset() < offsets.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L);
+    }
+
+    /** @param next the offsets to continue from, which are moved; empty to read all new records */
+    void readNew(Map<TopicPartition, Long> next, Consumer<ConsumerRecord<byte[], byte[]>> records) {
+        marks.forEach(next::putIfAbsent);
+        reader.follow(partitions(), next, records);
     }
 
     /** Returns whether a group has committed all records before the {@link #mark}. Transaction markers don't count. */

@@ -1,9 +1,11 @@
 package dev.millrace.rows.connect.verify;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,12 @@ public interface SinkTarget extends AutoCloseable {
 
     /** Returns all rows of a table, after its records have been {@linkplain #expect expected}. A missing table has none. */
     void read(String table, Consumer<TargetRow> rows);
+
+    /** Does the same, and returns the sink's offsets if the rows follow from exactly the records before those; otherwise none. */
+    default Map<TopicPartition, Long> readAtOffsets(String table, Consumer<TargetRow> rows) {
+        read(table, rows);
+        return Map.of();
+    }
 
     /** Returns a line for each thing that the rows so far leave out. The lines have no values. */
     default List<String> omissions() {

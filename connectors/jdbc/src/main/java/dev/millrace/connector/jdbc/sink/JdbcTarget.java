@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.HandleCallback;
@@ -38,6 +40,9 @@ public final class JdbcTarget implements SinkTarget {
     }
 
     private record Connected(Database database, ExpectedRows rows) {}
+
+    /** For so long, a reading begins again if the sink has committed at its start. */
+    private static final long RETRY_NS_MAX = 10_000_000_000L;
 
     private final JdbcSinkConfig config;
     private final String address;
@@ -88,19 +93,41 @@ public final class JdbcTarget implements SinkTarget {
 
     @Override
     public void read(String table, Consumer<TargetRow> rows) {
+        read(table, rows, Map::of);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> readAtOffsets(String table, Consumer<TargetRow> rows) {
+        var stored = new SinkOffsets(call(Connected::database), config);
+        return read(table, rows, config.exactlyOnce() && call(open -> stored.findTable()) ? stored::written : Map::of);
+    }
+
+    /** A query sees one state of its table. That state has the offsets that are the same before and after the query's start. */
+    private Map<TopicPartition, Long> read(
+            String table, Consumer<TargetRow> rows, Supplier<Map<TopicPartition, Long>> offsets) {
         Target target = call(Connected::rows).target(table);
         if (target == null) {
-            return;
+            return Map.of();
         }
         var layout = new TargetRow.Layout(table, target.names(), target.keys());
-        call(open -> {
+        long giveUpNs = System.nanoTime() + RETRY_NS_MAX;
+        return call(open -> {
             TargetRow.Effect effect = open.rows().effect(target.keys());
-            try (var scan = new TableScan(open.database(), target, open.rows().tables(), false)) {
-                for (var page = scan.next(); !page.isEmpty(); page = scan.next()) {
-                    page.forEach(row -> rows.accept(new TargetRow(layout, scan.texts(row), effect)));
+            while (true) {
+                try (var scan =
+                        new TableScan(open.database(), target, open.rows().tables(), false)) {
+                    Map<TopicPartition, Long> before = offsets.get();
+                    var page = scan.first();
+                    boolean isOneState = scan.isOneState();
+                    boolean isKnown = before.equals(offsets.get());
+                    if (isKnown || System.nanoTime() - giveUpNs > 0) {
+                        for (; !page.isEmpty(); page = scan.next()) {
+                            page.forEach(row -> rows.accept(new TargetRow(layout, scan.texts(row), effect)));
+                        }
+                        return isKnown && (isOneState || before.equals(offsets.get())) ? before : Map.of();
+                    }
                 }
             }
-            return true;
         });
     }
 

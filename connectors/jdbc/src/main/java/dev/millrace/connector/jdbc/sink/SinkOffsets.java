@@ -263,6 +263,15 @@ final class SinkOffsets {
         });
     }
 
+    /** Returns the offsets before which all records are written; none while a record waits. */
+    Map<TopicPartition, Long> written() {
+        Map<TopicPartition, Stored> all = read();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        all.forEach((partition, stored) ->
+                offsets.put(partition, Objects.requireNonNull(stored.mark()).next()));
+        return all.values().stream().allMatch(stored -> stored.waiting().isEmpty()) ? offsets : Map.of();
+    }
+
     /** Notes waiting records in the transaction that moves the marks past them. */
     void beginWait(Handle handle, List<SinkRecord> records) throws SQLException {
         if (records.isEmpty()) {

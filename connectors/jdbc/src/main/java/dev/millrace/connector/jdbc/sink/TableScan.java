@@ -82,6 +82,20 @@ final class TableScan implements AutoCloseable {
         return locator;
     }
 
+    /** Returns the first rows. Where each page has its own query, those of a small table are all read at once. */
+    List<@Nullable Object[]> first() {
+        List<@Nullable Object[]> rows = new ArrayList<>(next());
+        while (!isOneState() && rows.size() * widestRow < CHARACTERS_MAX / 4) {
+            rows.addAll(next());
+        }
+        return rows;
+    }
+
+    /** Returns whether later commits can't change the remaining rows. */
+    boolean isOneState() {
+        return hasEnded || !hasPages;
+    }
+
     /** Returns the next rows, as the driver has them; none at the end. */
     List<@Nullable Object[]> next() {
         return hasEnded ? List.of() : database.call(handle -> page());
