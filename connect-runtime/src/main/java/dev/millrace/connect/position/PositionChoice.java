@@ -71,6 +71,11 @@ public final class PositionChoice {
         return ends;
     }
 
+    public Map<TopicPartition, Long> announced(Set<String> topics) {
+        return position(0, byWriter(topics), writer -> writer.at(Long.MAX_VALUE))
+                .ends();
+    }
+
     /** Takes the roundest number with new records. Jobs that skip different positions thus all stop at the round ones. */
     public @Nullable Position nextStep(Set<String> topics, @Nullable Position last) {
         Map<WriterHistory, List<String>> inputs = byWriter(topics);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -33,6 +34,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private final InstanceMetrics metrics;
     private final TopicIdLookup topicIds;
     private final WholeTransactions whole;
+    private final Predicate<Set<String>> onReplace;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final PausedPartitions pauses;
     private long timeoutMs = NO_TIMEOUT;
@@ -40,6 +42,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private volatile boolean reporterTaken;
     private boolean wholeTransactions;
     private @Nullable SinkStep step;
+    private Set<String> completed = Set.of();
 
     SinkContext(
             Map<String, String> config,
@@ -48,7 +51,9 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
             @Nullable ErrantRecordReporter reporter,
             PluginMetrics metrics,
             TopicIdLookup topicIds,
-            WholeTransactions whole) {
+            WholeTransactions whole,
+            Predicate<Set<String>> onReplace) {
+        this.onReplace = onReplace;
         this.whole = whole;
         this.topicIds = topicIds;
         this.config = Map.copyOf(config);
@@ -159,7 +164,18 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
         return step;
     }
 
-    void setStep(@Nullable SinkStep ofBatch) {
+    @Override
+    public boolean replace(Set<String> topics) {
+        return onReplace.test(topics);
+    }
+
+    @Override
+    public Set<String> completed() {
+        return completed;
+    }
+
+    void setBatch(@Nullable SinkStep ofBatch, Set<String> completedTopics) {
+        completed = completedTopics;
         step = ofBatch;
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.mirror.Scratch;
+import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.rows.position.Positions;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,4 +22,6 @@ public record SinkPorts(
         Scratch scratch,
         List<String> filter,
         @Nullable Positions positions,
-        Scratch stepScratch) {}
+        Scratch stepScratch,
+        ReplacedTopics.Writers writers,
+        SoleTaskAssignor.Wish sole) {}

@@ -4,6 +4,7 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.OpenStep;
+import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.whole.SinkSteps;
 import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.contract.problem.Code;
@@ -13,9 +14,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * consumer's position instead of the last record's offset plus one. The two differ when a partition ends in transaction
  * markers, which would otherwise look like a permanent lag.
  */
-public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListener {
+public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListener, SinkSteps.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerSinkTask.class);
 
@@ -68,8 +69,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final SinkBatch batch;
     private final BadRecordSearch search;
     private final Vitals vitals;
-
-    private @Nullable PatternSubscription subscription;
+    private final SinkSubscription subscription;
+    private final ReplacedTopics replaced;
 
     /** The end of the input for which the connector has flushed all records that it has. */
     private @Nullable InputEnd flushed;
@@ -97,7 +98,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.whole = new WholeTransactions(new SinkInput(consumer, pauses, ports), HeldMemory.HEAP);
-        this.steps = new SinkSteps(whole, ports.positions(), ports.stepScratch(), this::seek, pauses::hold);
+        this.subscription =
+                new SinkSubscription(consumer, ports.sole(), settings.recovery().replayTopic());
+        this.replaced = new ReplacedTopics(ports.writers());
+        this.steps = new SinkSteps(whole, ports.positions(), replaced, ports.stepScratch(), this);
         var filter = new Transformations<>(
                 transformations.links().subList(0, ports.filter().size()));
         var deletes = new FilteredDeletes(ports, record -> filter.apply(converters.fromBroker(record)), clock);
@@ -113,7 +117,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics,
                 settings.topicIds(),
-                whole);
+                whole,
+                topics -> ports.positions() != null && replace(topics));
         this.instance = new SinkInstance(settings, context);
         this.batch =
                 new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, whole.corrections());
@@ -124,23 +129,13 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     /** Starts the connector's task and joins its consumer group. */
     public void start(long nowMs, Collection<String> topics) {
         startTask(nowMs);
-        consumer.subscribe(
-                Stream.concat(
-                                topics.stream(),
-                                Stream.ofNullable(settings.recovery().replayTopic()))
-                        .toList(),
-                this);
+        subscription.start(topics, this);
     }
 
     /** Starts the connector's task for {@code topics.regex}. */
     public void start(long nowMs, Pattern topics) {
         startTask(nowMs);
-        String replay = settings.recovery().replayTopic();
-        subscription = new PatternSubscription(
-                consumer,
-                replay == null ? topics : Pattern.compile(Pattern.quote(replay) + "|" + topics, topics.flags()),
-                this);
-        subscription.update(nowMs);
+        subscription.start(topics, this, nowMs);
     }
 
     private void startTask(long nowMs) {
@@ -186,13 +181,14 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             rewind();
         }
         lookForCorrection();
-        if (subscription != null) {
-            subscription.update(nowMs);
-        }
+        subscription.update(steps.hasTopics(), nowMs);
         boolean anythingCame = poll(nowMs);
         settings.counters().undelivered(batch.records().size());
+        if (!context.wantsWholeTransactions() && redeliverAtMs == 0 && !paused) {
+            completeWithoutStep(nowMs);
+        }
         InputEnd end = settings.counters().ledger().orders().inputEnd();
-        if (end != null && redeliverAtMs == 0 && !paused && steps.step() == null) {
+        if (end != null && redeliverAtMs == 0 && !paused && steps.step() == null && !replaced.areUnderWay()) {
             approach(end, nowMs);
         }
         lag.update(nowMs, batch.records().size());
@@ -202,13 +198,50 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             commit(nowMs);
             settled = !offsets.areUnderWay();
         }
-        settings.counters().idle(settled && !offsets.areBehind() && !whole.isHolding());
+        settings.counters().idle(settled && !offsets.areBehind() && !whole.isHolding() && !replaced.areUnderWay());
         if (settings.counters().idle() && settings.counters().lag() == 0) {
             vitals.onIdle(vitals.declaresOutage());
         } else {
             vitals.onBusy();
         }
         return 0;
+    }
+
+    private boolean replace(Set<String> topics) {
+        // The source of a trimmed copy waits for its sink, so that sink can't wait for the source.
+        boolean wouldBlock = context.wantsWholeTransactions()
+                && settings.counters().ledger().orders().lossRefusal() != null;
+        boolean isPossible = !wouldBlock && (subscription.isSole() || subscription.canBecomeSole());
+        steps.replace(isPossible ? topics : Set.of());
+        return isPossible;
+    }
+
+    /** Completes replaced topics by an empty batch, once the connector has their records. */
+    private void completeWithoutStep(long nowMs) {
+        ReplacedTopics.Complete complete = replaced.complete(nowMs);
+        if (complete.topics().isEmpty()) {
+            return;
+        }
+        rewind();
+        if (offsets.partitions().stream()
+                        .allMatch(each ->
+                                offsets.position(each, 0) >= complete.ends().getOrDefault(each, 0L))
+                && hasAll(complete.topics()::contains)) {
+            context.setBatch(null, complete.topics());
+            deliver();
+            context.setBatch(null, Set.of());
+            replaced.onCompleted(redeliverAtMs == 0 ? complete.topics() : Set.of());
+        }
+    }
+
+    @Override
+    public boolean hasAll(Predicate<String> topics) {
+        return subscription.hasAll(topics, clock.nowMs());
+    }
+
+    @Override
+    public void hold(Set<TopicPartition> partitions) {
+        pauses.hold(partitions);
     }
 
     /** Ends a finite run whose last position has a row that the target refuses. */
@@ -259,6 +292,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         } catch (WakeupException e) {
             LOG.trace("Woken: task={}", settings.id());
             return false;
+        }
+        if (!replaced.names().isEmpty() && subscription.canBecomeSole() && !hasMore) {
+            whole.unread(polled);
+            return true;
         }
         ConsumerRecords<byte[], byte[]> records = gathers ? steps.next(polled, nowMs) : polled;
         if (records == null) {
@@ -346,7 +383,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     /** The search for a bad record writes parts of batches, so it works outside steps. */
     private void putStep() {
         for (OpenStep step = steps.step(); step != null; ) {
-            context.setStep(step);
+            context.setBatch(step, steps.completed());
             try {
                 if (search.hasWork()) {
                     step.split();
@@ -362,7 +399,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 }
                 step.split();
             } finally {
-                context.setStep(null);
+                context.setBatch(null, Set.of());
             }
             boolean repeats = steps.onWritten(step, clock.nowMs());
             rewind();
@@ -462,7 +499,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         }
     }
 
-    private void seek(TopicPartition partition, long offset) {
+    @Override
+    public void seek(TopicPartition partition, long offset) {
         offsets.seek(partition, offset);
         reset.onSeek(partition, offset);
         batch.drop(partition);
@@ -597,6 +635,9 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         offsets.remove(partitions);
         batch.revoked(partitions);
         context.revoked(partitions);
+        if (offsets.partitions().isEmpty()) {
+            replaced.set(Set.of());
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.rows.connect.Mirror;
+import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -35,5 +36,14 @@ record Group(String mirror, long number) {
     private static @Nullable String text(ConsumerRecord<?, ?> record, String name) {
         Header header = record.headers().lastHeader(name);
         return header == null || header.value() == null ? null : new String(header.value(), UTF_8);
+    }
+
+    static boolean hasNumbers(List<ConsumerRecord<byte[], byte[]>> records) {
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            if (record.headers().lastHeader(Mirror.TRANSACTION) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 }

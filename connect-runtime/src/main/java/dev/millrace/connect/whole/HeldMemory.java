@@ -1,5 +1,6 @@
 package dev.millrace.connect.whole;
 
+import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory for the unfinished transactions of all sinks of a worker. Thread-safe. */
@@ -26,5 +27,11 @@ public final class HeldMemory {
     /** Returns how far one sink reads ahead. These records are not converted yet, and take a quarter of their estimate. */
     long aheadBytesMax() {
         return bytesMax / 4;
+    }
+
+    /** Returns how many bytes each of these lanes may read ahead. */
+    long shareOf(Collection<Lane> all) {
+        long busy = all.stream().filter(lane -> !lane.runs.isEmpty()).count();
+        return aheadBytesMax() / Math.max(1, busy);
     }
 }

@@ -165,6 +165,18 @@ final class Lane {
         parkedAt = run.records.getLast().record().offset() + 1;
     }
 
+    /** Returns the next offset to read; negative if that is not known yet. */
+    long position(WholeTransactions.Input input) {
+        return isParked() ? parkedAt : input.position(partition);
+    }
+
+    void resume(WholeTransactions.Input input) {
+        if (isParked()) {
+            input.seek(partition, parkedAt);
+            parkedAt = NONE;
+        }
+    }
+
     boolean isParked() {
         return parkedAt != NONE;
     }

@@ -23,8 +23,9 @@ public final class OpenStep implements SinkStep {
     private OffsetSet putOff = new OffsetSet();
     private Set<String> putOffTopics = new HashSet<>();
 
+    private boolean isLastBatch;
+    private boolean isOpenEnded;
     int batches;
-    boolean isLastBatch;
     boolean wantsRestart;
     boolean wantsSplit;
 
@@ -49,6 +50,17 @@ public final class OpenStep implements SinkStep {
         putOff = new OffsetSet();
         putOffTopics = new HashSet<>();
         return topics;
+    }
+
+    void onBatch(boolean isLast, boolean lacksEnd) {
+        batches++;
+        isLastBatch = isLast;
+        isOpenEnded = lacksEnd;
+    }
+
+    @Override
+    public boolean isOpenEnded() {
+        return isOpenEnded;
     }
 
     @Override

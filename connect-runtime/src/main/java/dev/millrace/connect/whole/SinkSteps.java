@@ -1,36 +1,50 @@
 package dev.millrace.connect.whole;
 
 import dev.millrace.connect.mirror.Scratch;
-import dev.millrace.rows.contract.problem.Code;
-import dev.millrace.rows.contract.problem.Problem;
-import dev.millrace.rows.contract.problem.Term;
-import dev.millrace.rows.position.Position;
+import dev.millrace.connect.whole.StepGoals.Goal;
 import dev.millrace.rows.position.Positions;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Leads a sink from position to position. Each step goes to the newest one, so a backlog is one step. Topics without positions pass through
- * {@link WholeTransactions} between the steps. A mirror's first load and a step that the writer has split are delivered outside any step.
- * Task's thread only.
+ * Leads a sink from position to position. Each step goes to the newest one, so a backlog is one step. A large step, such as a first load, begins
+ * before its position is announced. Topics without positions pass through {@link WholeTransactions} between the steps. Task's thread only.
  */
 public final class SinkSteps {
-    private static final Logger LOG = LoggerFactory.getLogger(SinkSteps.class);
+    /** The task's side. */
+    public interface Host {
+        /** Goes back in a partition, and drops its records that are not delivered. */
+        void seek(TopicPartition partition, long offset);
+
+        /** Pauses partitions, and resumes those of the call before. */
+        void hold(Set<TopicPartition> partitions);
+
+        /** Returns false while the task has yet to get partitions of these topics. */
+        boolean hasAll(Predicate<String> topics);
+    }
+
+    private enum Phase {
+        /** No records are due. */
+        IDLE,
+        /**
+         * The first batch is read. A small step then has no other. A large one shows all new tables in it, since creating a table ends the
+         * transaction in some databases.
+         */
+        GATHERING,
+        /** The step has no end yet. It gets one at the first position that covers its records. */
+        STREAMING,
+        WRITING,
+        /** The writer has split the step, so the records up to the ends come outside any step. */
+        IN_PARTS
+    }
 
     /** Limits the delay of other topics while records wait for their position. */
     private static final long WAIT_MS_MAX = 10;
@@ -38,77 +52,87 @@ public final class SinkSteps {
     /** A step that gets no records for this long is rolled back, since a task that has lost its brokers keeps its successor's rows locked. */
     private static final long SILENCE_MS_MAX = 30_000;
 
-    /** Ends that come no nearer for this long are compared with their partitions. */
-    private static final long END_CHECK_MS = 2_000;
+    /** After this time without records, ends are compared with their partitions, and a streaming step makes way for other tables. */
+    private static final long STALL_MS = 2_000;
 
+    private static final long PLAIN_CHECK_MS = 500;
     private static final long PAUSE_MS_MAX = 30_000;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final WholeTransactions whole;
     private final SteppedLanes lanes;
-    private final @Nullable Positions positions;
+    private final StepGoals goals;
+    private final ReplacedTopics replaced;
     private final Scratch scratch;
-    private final BiConsumer<TopicPartition, Long> seek;
-    private final Consumer<Set<TopicPartition>> hold;
+    private final Host host;
 
-    private final Set<String> syncedTopics = new HashSet<>();
-    private Set<String> topics = Set.of();
-    private Set<Problem> warnings = Set.of();
-    private @Nullable Long version;
-
-    /** The ends up to which records are released; empty while there are none. */
-    private Map<TopicPartition, Long> ends = Map.of();
-
-    /** Whether the records up to the ends are delivered outside any step. */
-    private boolean isInParts;
-
-    private @Nullable Position position;
+    private Phase phase = Phase.IDLE;
     private @Nullable OpenStep step;
+
+    /** While a step is streaming, the goal that it has started from. */
+    private Goal goal = Goal.NONE;
+
+    /** The ends up to which records are released. */
+    private Map<TopicPartition, Long> ends = Map.of();
 
     /** The first offsets of the step. */
     private final Map<TopicPartition, Long> starts = new HashMap<>();
 
-    private @Nullable Map<TopicPartition, Long> failedEnds;
+    /** The offsets that the step has reached while streaming, and those of the last such step that was given up. None streams before those. */
+    private final Map<TopicPartition, Long> streamed = new HashMap<>();
 
-    /** Whether the first batch for these ends is released. That one is gathered, so that a small step has no other. */
-    private boolean isFlowing;
+    private Map<TopicPartition, Long> givenUp = Map.of();
+    private @Nullable Map<TopicPartition, Long> failedEnds;
 
     /** Whether the writer may hold records of no step. An empty batch has them written. */
     private boolean needsFlush;
 
-    /** The ends of the plain topics after a step that has paused them, and the time that they get to reach those. */
+    /** The ends of the plain topics during or after a step that pauses them, and the time until which those count. */
     private Map<TopicPartition, Long> plainEnds = Map.of();
 
     private long plainUntilMs;
     private boolean hasMore;
     private long openedMs;
     private long progressMs;
-    private boolean hasLostEnds;
-    private long silentSinceMs = Long.MAX_VALUE;
+    private long silentSinceMs = NEVER;
+    private long othersWaitSinceMs = NEVER;
 
-    /**
-     * @param seek goes back in a partition, and drops its records that are not delivered
-     * @param hold pauses partitions, and resumes those of the call before
-     */
     public SinkSteps(
             WholeTransactions whole,
             @Nullable Positions positions,
+            ReplacedTopics replaced,
             Scratch scratch,
-            BiConsumer<TopicPartition, Long> seek,
-            Consumer<Set<TopicPartition>> hold) {
+            Host host) {
         this.whole = whole;
-        this.lanes = new SteppedLanes(whole);
-        this.positions = positions;
+        this.lanes = whole.stepped();
+        this.goals = new StepGoals(whole, positions, replaced, host);
+        this.replaced = replaced;
         this.scratch = scratch;
-        this.seek = seek;
-        this.hold = hold;
-    }
-
-    private Positions positions() {
-        return Objects.requireNonNull(positions, "no topic is synced or stepped without them");
+        this.host = host;
     }
 
     public @Nullable OpenStep step() {
         return step;
+    }
+
+    /** Returns the replaced topics that the step completes. */
+    public Set<String> completed() {
+        return goal.completed();
+    }
+
+    /** Returns whether the task has stepped or replaced topics. */
+    public boolean hasTopics() {
+        return !goals.topics().isEmpty() || !replaced.names().isEmpty();
+    }
+
+    /** Takes the topics that the writer is replacing. */
+    public void replace(Set<String> topics) {
+        if (!replaced.names().equals(topics)) {
+            replaced.set(topics);
+            if (step == null) {
+                beforeSeek();
+            }
+        }
     }
 
     /** Returns the offsets that no commit may pass. */
@@ -123,16 +147,13 @@ public final class SinkSteps {
 
     /** Waits if records lack only their position, and returns how long the next poll may wait. */
     public long awaitPosition(long timeoutMs) {
-        if (!ends.isEmpty() || !whole.holdsStepped() || version == null) {
-            return timeoutMs;
+        long waitMs = Math.min(timeoutMs, WAIT_MS_MAX);
+        if (phase != Phase.IDLE || !lanes.isHolding()) {
+            return phase == Phase.STREAMING ? waitMs : timeoutMs;
         }
         boolean mayHavePlainRecords =
-                silentSinceMs == Long.MAX_VALUE && !whole.plainPartitions().isEmpty();
-        try {
-            positions().awaitChange(version, mayHavePlainRecords ? 0 : Math.min(timeoutMs, WAIT_MS_MAX));
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
-        }
+                silentSinceMs == NEVER && !whole.plainPartitions().isEmpty();
+        goals.awaitChange(mayHavePlainRecords ? 0 : waitMs);
         return 0;
     }
 
@@ -140,39 +161,34 @@ public final class SinkSteps {
     public @Nullable ConsumerRecords<byte[], byte[]> next(ConsumerRecords<byte[], byte[]> polled, long nowMs) {
         boolean isQuiet = polled.isEmpty() && !hasMore();
         hasMore = false;
-        silentSinceMs = isQuiet ? Math.min(silentSinceMs, nowMs) : Long.MAX_VALUE;
-        if (step != null && isQuiet && nowMs - silentSinceMs > SILENCE_MS_MAX) {
-            abandon();
-            return polled;
-        }
-        if (positions != null && !sync(polled)) {
+        silentSinceMs = isQuiet ? Math.min(silentSinceMs, nowMs) : NEVER;
+        if (!goals.sync(polled.partitions())) {
+            whole.unread(polled);
             return null;
         }
-        boolean hasNews = step == null && refresh();
+        boolean isSilent = isQuiet && nowMs - silentSinceMs > SILENCE_MS_MAX;
+        boolean goesOn = phase == Phase.STREAMING ? followStream(nowMs) : renewGoal(nowMs);
+        if (!goesOn || (step != null && isSilent)) {
+            whole.unread(polled);
+            giveUp();
+            return ConsumerRecords.empty();
+        }
+        boolean hasNews = step == null && goals.refresh();
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new LinkedHashMap<>();
         ConsumerRecords<byte[], byte[]> plain =
-                topics.isEmpty() ? polled : lanes.take(polled, isFlowing ? ends : Map.of(), batch);
+                hasTopics() ? lanes.take(polled, step == null ? Map.of() : ends, batch) : polled;
         if (step == null) {
             openedMs = nowMs;
             ConsumerRecords<byte[], byte[]> released = whole.step(plain);
             released.partitions().forEach(partition -> batch.put(partition, released.records(partition)));
+            needsFlush |= !batch.isEmpty();
         }
-        if (isTurnOfPlainTopics(nowMs)) {
-            version = null;
-        } else if (ends.isEmpty() && (hasNews || !polled.isEmpty()) && !topics.isEmpty()) {
-            chooseEnds();
-            progressMs = nowMs;
+        if (phase == Phase.IDLE && hasTopics() && (hasNews || !polled.isEmpty())) {
+            choose(nowMs);
         }
-        if (ends.isEmpty() || (isFlowing && !batch.isEmpty() && plain.isEmpty())) {
-            progressMs = nowMs;
-        } else if (nowMs - progressMs >= END_CHECK_MS) {
-            progressMs = nowMs;
-            Map<TopicPartition, Long> reachable = lanes.reachable(ends);
-            hasLostEnds |= !reachable.equals(ends);
-            ends = reachable;
-        }
-        boolean isDue = !ends.isEmpty() && release(batch);
-        lanes.steer(ends);
+        boolean isDue = phase != Phase.IDLE && release(batch, nowMs);
+        boolean awaitsOtherLanes = phase == Phase.GATHERING && lanes.bytesBefore(ends) >= WholeTransactions.BATCH_BYTES;
+        lanes.steer(awaitsOtherLanes ? Map.of() : ends);
         if (batch.isEmpty() && !isDue && !isQuiet) {
             return null;
         }
@@ -180,127 +196,112 @@ public final class SinkSteps {
         return new ConsumerRecords<>(batch, Map.of());
     }
 
-    /** Catches up with the positions after a rebalance, and at a topic's first records. Returns false if the polled records have to be read again. */
-    private boolean sync(ConsumerRecords<byte[], byte[]> polled) {
-        List<String> unknown = polled.partitions().stream()
-                .map(TopicPartition::topic)
-                .filter(topic -> !syncedTopics.contains(topic))
-                .toList();
-        try {
-            if (!unknown.isEmpty() || (syncedTopics.isEmpty() && !topics.isEmpty())) {
-                positions().sync();
-                syncedTopics.addAll(unknown);
-                syncedTopics.addAll(topics);
-            }
-            return true;
-        } catch (KafkaException e) {
-            LOG.warn("The positions are not known yet: error={}", e.toString());
-            polled.partitions()
-                    .forEach(partition -> whole.input.seek(
-                            partition, polled.records(partition).get(0).offset()));
-            return false;
-        }
-    }
-
-    /** Sorts the lanes by the kinds of their topics, and returns whether there may be a new position. */
-    private boolean refresh() {
-        if (syncedTopics.isEmpty() || (version != null && version == positions().version())) {
-            return false;
-        }
-        version = positions().version();
-        topics = whole.sortLanes(topic -> positions().kindOf(topic) == Positions.Kind.STEPPED);
-        syncedTopics.addAll(topics);
-        Set<Problem> held = new HashSet<>();
-        positions()
-                .heldBack(topics)
-                .forEach((job, tables) -> tables.forEach(table -> held.add(Code.HELD_BACK.of(
-                        "Table {} stays behind the others, since job {} is not running; resume or mend that job.",
-                        Term.table(table),
-                        job))));
-        if (!held.equals(warnings)) {
-            warnings.forEach(Problem::withdraw);
-            held.forEach(Problem::raise);
-            warnings = held;
-        }
-        return true;
-    }
-
-    /** Under heavy traffic, one large step would follow another, and leave no time for the other topics. */
-    private boolean isTurnOfPlainTopics(long nowMs) {
-        return nowMs < plainUntilMs
-                && whole.plainPartitions().stream()
-                        .anyMatch(partition -> whole.input.position(partition) < plainEnds.getOrDefault(partition, 0L));
-    }
-
-    private void chooseEnds() {
-        position = positions().newest(topics);
-        Map<TopicPartition, Long> loaded = positions().loaded(topics);
-        ends = position.ends();
-        if (hasLostEnds) {
-            loaded = lanes.reachable(loaded);
-            ends = lanes.reachable(ends);
-            hasLostEnds = !ends.equals(position.ends());
-        }
-        isInParts = !lanes.areReleased(loaded);
-        ends = isInParts ? loaded : ends;
-        if (lanes.areReleased(ends)) {
-            ends = Map.of();
+    private void choose(long nowMs) {
+        // Under heavy traffic, one large step would follow another, and leave no time for the other topics.
+        boolean isTurnOfPlainTopics = nowMs < plainUntilMs && whole.isBefore(plainEnds);
+        Goal newest = isTurnOfPlainTopics ? null : goals.newest(nowMs);
+        progressMs = nowMs;
+        if (newest == null) {
+            goals.invalidate();
+        } else if (!lanes.areReleased(newest.ends()) || !newest.completed().isEmpty()) {
+            enter(Phase.GATHERING, newest);
+        } else {
             failedEnds = null;
+            boolean mayStream = lanes.bytes() >= WholeTransactions.BATCH_BYTES && !needsFlush && newest.covers(givenUp);
+            Map<TopicPartition, Long> open = mayStream ? goals.openEnds(newest) : Map.of();
+            if (mayStream && lanes.bytesBefore(open) >= WholeTransactions.BATCH_BYTES) {
+                enter(Phase.STREAMING, newest);
+                ends = open;
+                othersWaitSinceMs = NEVER;
+            }
         }
+    }
+
+    private void enter(Phase next, Goal chosen) {
+        phase = next;
+        goal = chosen;
+        ends = chosen.ends();
+    }
+
+    /**
+     * Looks for the end of a streaming step, and returns false if the step has to make way. Other tables wait for it only as long as it had
+     * worked before them, which is the time that a rollback loses.
+     */
+    private boolean followStream(long nowMs) {
+        Set<String> topics = goals.topics();
+        Goal newest = goals.refresh() ? goals.newest(nowMs) : null;
+        if (newest != null && newest.covers(streamed) && newest.completed().isEmpty()) {
+            enter(Phase.WRITING, newest);
+        } else if (newest != null) {
+            ends = goals.openEnds(newest);
+        }
+        if (nowMs >= plainUntilMs) {
+            plainEnds = whole.plainEnds();
+            plainUntilMs = nowMs + PLAIN_CHECK_MS;
+        }
+        if ((newest != null && !goal.covers(newest.ends())) || whole.isBefore(plainEnds)) {
+            othersWaitSinceMs = Math.min(othersWaitSinceMs, nowMs);
+        }
+        long patienceMs = nowMs - progressMs >= STALL_MS ? 0 : Math.min(othersWaitSinceMs - openedMs, PAUSE_MS_MAX);
+        return goals.topics().containsAll(topics) && (phase == Phase.WRITING || nowMs - patienceMs < othersWaitSinceMs);
+    }
+
+    /** Goes on to the newest position if the chosen one is void, or out of reach. Returns false if the step has to start over for that. */
+    private boolean renewGoal(long nowMs) {
+        if (phase == Phase.IDLE) {
+            return true;
+        }
+        if (nowMs - progressMs >= STALL_MS) {
+            progressMs = nowMs;
+            enter(phase, goals.reachable(goal));
+        }
+        Goal newest = goals.positions().holds(goal.position()) ? goal : goals.newest(nowMs);
+        if (newest == null || newest.ends().equals(ends)) {
+            return newest != null;
+        }
+        boolean goesOn = step != null
+                && step.restarts() == 0
+                && newest.covers(starts)
+                && newest.completed().equals(completed());
+        enter(phase, newest);
+        return goesOn;
     }
 
     /** Adds the records that are due to a batch. Returns whether the writer needs that batch even if it is empty. */
-    private boolean release(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch) {
-        if (step != null) {
-            noteStarts(batch);
-        }
-        if (!renewPosition()) {
-            batch.keySet().removeAll(starts.keySet());
-            abandon();
-            return true;
-        }
+    private boolean release(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch, long nowMs) {
+        boolean isFirst = step == null;
         long bytes = lanes.bytesBefore(ends);
-        if (!isFlowing && bytes < WholeTransactions.BATCH_BYTES && !lanes.areRead(ends)) {
+        boolean isFull =
+                bytes >= WholeTransactions.BATCH_BYTES && !(phase == Phase.GATHERING && lanes.lacksFirstRecord(ends));
+        if (isFirst && !isFull && !lanes.areRead(ends)) {
             return false;
         }
-        if (!isInParts && step == null && bytes > 0) {
-            if (needsFlush || !batch.isEmpty()) {
+        if (isFirst && phase != Phase.IN_PARTS && (bytes > 0 || !completed().isEmpty())) {
+            if (needsFlush) {
                 hasMore = true;
                 return true;
             }
+            phase = phase == Phase.GATHERING ? Phase.WRITING : phase;
             open(0);
         }
-        isFlowing = true;
-        lanes.release(ends, batch);
+        lanes.release(ends, batch, isFirst);
+        progressMs = batch.isEmpty() ? progressMs : nowMs;
         hasMore = lanes.bytesBefore(ends) > 0;
-        boolean isLast = !hasMore && lanes.areRead(ends);
+        boolean isLast = phase != Phase.STREAMING && !hasMore && lanes.areRead(ends);
         if (step != null) {
-            noteStarts(batch);
-            step.isLastBatch = isLast;
-            step.batches++;
+            batch.forEach(this::noteOffsets);
+            step.onBatch(isLast, phase == Phase.STREAMING);
         } else if (isLast) {
             finish();
         }
         return isLast && step != null;
     }
 
-    private void noteStarts(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch) {
-        batch.forEach((partition, records) ->
-                starts.putIfAbsent(partition, records.get(0).offset()));
-    }
-
-    /** Goes on to the newest position if the chosen one is void. Returns false if the step has to start over for that. */
-    private boolean renewPosition() {
-        if (position == null || positions().holds(position)) {
-            return true;
+    private void noteOffsets(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        starts.putIfAbsent(partition, records.get(0).offset());
+        if (phase == Phase.STREAMING) {
+            streamed.put(partition, records.get(records.size() - 1).offset() + 1);
         }
-        Position newest = positions().newest(topics);
-        if (newest.ends().equals(position.ends())) {
-            return true;
-        }
-        position = newest;
-        ends = newest.ends();
-        return !ends.isEmpty() && step != null && step.restarts() == 0;
     }
 
     private OpenStep open(int restarts) {
@@ -311,33 +312,34 @@ public final class SinkSteps {
 
     /** Does what the writer has asked for in a batch of the step. Returns whether it is to get the same batch again. */
     public boolean onWritten(OpenStep written, long nowMs) {
-        if (written.wantsSplit) {
-            Map<TopicPartition, Long> kept = ends;
+        if ((written.wantsSplit || written.wantsRestart) && !streamed.isEmpty()) {
+            giveUp();
+        } else if (written.wantsSplit) {
+            Goal kept = goal;
             abandon();
-            ends = kept;
-            isInParts = true;
+            enter(Phase.IN_PARTS, kept);
         } else if (written.wantsRestart) {
             OpenStep again = open(written.restarts() + 1);
-            if (written.isLastBatch && written.batches == 1) {
-                again.isLastBatch = true;
-                again.batches = 1;
+            if (written.isLastBatch() && written.batches == 1) {
+                again.onBatch(true, false);
                 return true;
             }
-            starts.forEach(seek);
-        } else if (written.isLastBatch) {
+            starts.forEach(host::seek);
+        } else if (written.isLastBatch()) {
             Set<String> repeated = written.nextPass();
             starts.entrySet().stream()
                     .filter(start -> repeated.contains(start.getKey().topic()))
-                    .forEach(start -> seek.accept(start.getKey(), start.getValue()));
+                    .forEach(start -> host.seek(start.getKey(), start.getValue()));
             if (repeated.isEmpty()) {
+                replaced.onCompleted(completed());
                 finish();
             }
         }
-        if (step == null && written.batches > 1 && written.hasPlainInput()) {
-            plainEnds = Objects.requireNonNullElse(whole.input.highWatermarks(whole.plainPartitions()), Map.of());
+        if (step == null && written.batches > 1) {
+            plainEnds = whole.plainEnds();
             plainUntilMs = nowMs + Math.min(nowMs - openedMs, PAUSE_MS_MAX);
         }
-        hold.accept(step == null ? Set.of() : whole.plainPartitions());
+        host.hold(step == null ? Set.of() : whole.plainPartitions());
         return false;
     }
 
@@ -347,30 +349,36 @@ public final class SinkSteps {
         abandon();
     }
 
+    /** Abandons the step. If it has streamed, its records wait for their position. */
+    private void giveUp() {
+        givenUp = streamed.isEmpty() ? givenUp : Map.copyOf(streamed);
+        abandon();
+    }
+
     /** Goes back to the start of the open step, and chooses the next position again. */
     public void abandon() {
-        starts.forEach(seek);
+        starts.forEach(host::seek);
         starts.clear();
-        hold.accept(Set.of());
+        streamed.clear();
+        host.hold(Set.of());
         scratch.close();
         step = null;
-        isInParts = false;
-        ends = Map.of();
-        version = null;
-        isFlowing = false;
-        hasMore = whole.holdsStepped();
+        enter(Phase.IDLE, Goal.NONE);
+        goals.invalidate();
+        hasMore = lanes.isHolding();
     }
 
     /** Call it before the task moves in its partitions for another reason. A split step goes on. */
     public void beforeSeek() {
-        if (!isInParts) {
+        if (phase != Phase.IN_PARTS) {
             abandon();
         }
     }
 
     public void onRebalance() {
         abandon();
-        syncedTopics.clear();
+        givenUp = Map.of();
+        goals.onRebalance();
     }
 
     /** Notes that the writer has thrown. Returns the least pause, which keeps the attempts at a large step from occupying the target. */
@@ -378,8 +386,9 @@ public final class SinkSteps {
         if (step == null) {
             return 0;
         }
-        failedEnds = Objects.requireNonNull(position).ends();
-        abandon();
+        failedEnds = goal.position().ends();
+        replaced.lookAgain(); // A later record may correct the cause.
+        giveUp();
         return Math.min(nowMs - openedMs, PAUSE_MS_MAX);
     }
 
@@ -391,6 +400,6 @@ public final class SinkSteps {
     /** Returns whether the failed step had all records that there are. */
     public boolean hasFailedAtNewest() {
         return failedEnds != null
-                && failedEnds.equals(positions().newest(topics).ends());
+                && failedEnds.equals(goals.positions().newest(goals.topics()).ends());
     }
 }

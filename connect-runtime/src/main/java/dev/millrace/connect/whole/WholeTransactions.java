@@ -3,7 +3,6 @@ package dev.millrace.connect.whole;
 import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.whole.Lane.Ends;
 import dev.millrace.connect.whole.Lane.Run;
-import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
@@ -61,13 +59,11 @@ public final class WholeTransactions {
     /** The next poll may read this many offsets: 500 records, each with a commit marker. */
     private static final int POLL_OFFSETS = 1_000;
 
-    final Input input;
+    private final Input input;
     private final HeldMemory memory;
     private final Corrections corrections;
     private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
-
-    /** The lanes of the topics that have positions. {@link SteppedLanes} releases their records. */
-    final Map<TopicPartition, Lane> stepped = new LinkedHashMap<>();
+    private final SteppedLanes stepped;
 
     /** The last group of each mirror that was too large. */
     private final Map<String, Group> inParts = new HashMap<>();
@@ -90,6 +86,11 @@ public final class WholeTransactions {
         this.input = input;
         this.memory = memory;
         this.corrections = new Corrections(input);
+        this.stepped = new SteppedLanes(input, memory, corrections, topics::add);
+    }
+
+    SteppedLanes stepped() {
+        return stepped;
     }
 
     public Corrections corrections() {
@@ -99,7 +100,7 @@ public final class WholeTransactions {
     /** Notes a row that the target has refused. Returns whether it is a mirror's, whose correction may come. */
     public boolean awaitCorrection(TopicPartition partition, long offset) {
         Lane lane = lanes.get(partition);
-        return (lane == null ? stepped.containsKey(partition) : lane.mirror != null)
+        return (lane == null ? stepped.get(partition) != null : lane.mirror != null)
                 && corrections.await(partition, offset);
     }
 
@@ -110,7 +111,7 @@ public final class WholeTransactions {
 
     public void onRevoked(Collection<TopicPartition> partitions) {
         partitions.forEach(lanes::remove);
-        partitions.forEach(stepped::remove);
+        partitions.forEach(stepped.partitions()::remove);
         corrections.onRevoked(partitions);
         reserve(0);
     }
@@ -118,24 +119,26 @@ public final class WholeTransactions {
     /** Drops the records of a partition in which the task has moved the consumer. */
     public void onSeek(TopicPartition partition) {
         lanes.replace(partition, new Lane(partition));
-        stepped.replace(partition, new Lane(partition));
+        stepped.onSeek(partition);
     }
 
     /** Moves the lanes whose topics have got or lost their positions, and returns the topics that have some. */
     Set<String> sortLanes(Predicate<String> isStepped) {
-        for (Lane lane : Stream.concat(lanes.values().stream(), stepped.values().stream())
-                .toList()) {
-            boolean steps = isStepped.test(lane.partition.topic());
-            if ((steps ? lanes : stepped).remove(lane.partition) != null) {
-                (steps ? stepped : lanes).put(lane.partition, lane);
-                holding = true;
-            }
-        }
-        return stepped.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        holding |= stepped.exchange(lanes, isStepped);
+        return stepped.partitions().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     Set<TopicPartition> plainPartitions() {
         return lanes.keySet();
+    }
+
+    /** Returns the ends of the plain partitions; none if the brokers don't answer. */
+    Map<TopicPartition, Long> plainEnds() {
+        return Objects.requireNonNullElse(lanes.isEmpty() ? null : input.highWatermarks(lanes.keySet()), Map.of());
+    }
+
+    boolean isBefore(Map<TopicPartition, Long> plainEnds) {
+        return lanes.values().stream().anyMatch(lane -> lane.position(input) < lane.endIn(plainEnds));
     }
 
     /** Moves the consumer back to a partition's held records, and drops them. Returns whether there were any. */
@@ -146,6 +149,12 @@ public final class WholeTransactions {
             onSeek(partition);
         }
         return first >= 0;
+    }
+
+    /** Moves the consumer back to the records of a poll that nothing has taken. */
+    public void unread(ConsumerRecords<byte[], byte[]> polled) {
+        polled.partitions()
+                .forEach(each -> input.seek(each, polled.records(each).get(0).offset()));
     }
 
     /** Returns the first offset that is read and not released; negative if there is none. */
@@ -164,11 +173,7 @@ public final class WholeTransactions {
     }
 
     public boolean isHolding() {
-        return holding || holdsStepped();
-    }
-
-    boolean holdsStepped() {
-        return stepped.values().stream().anyMatch(lane -> lane.firstOffset() >= 0);
+        return holding || stepped.isHolding();
     }
 
     /** Returns whether the last batch was full. The next step must then come without a poll. */
@@ -205,7 +210,7 @@ public final class WholeTransactions {
         }
         lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
         lane.arrivalStep = step;
-        if (lane.runs.isEmpty() && !hasNumbers(records)) {
+        if (lane.runs.isEmpty() && !Group.hasNumbers(records)) {
             batch.put(partition, records);
         } else {
             records.forEach(record -> lane.add(record, corrections));
@@ -214,23 +219,6 @@ public final class WholeTransactions {
             }
             holding = true;
         }
-    }
-
-    /** Notes the mirror of a stepped lane's records, and whether they are its changes. */
-    void noteMirror(Lane lane, List<ConsumerRecord<byte[], byte[]>> records) {
-        lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
-        if (lane.mirror != null && hasNumbers(records)) {
-            topics.add(lane.partition.topic());
-        }
-    }
-
-    private static boolean hasNumbers(List<ConsumerRecord<byte[], byte[]>> records) {
-        for (ConsumerRecord<byte[], byte[]> record : records) {
-            if (record.headers().lastHeader(Mirror.TRANSACTION) != null) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns whether it has released records. */
@@ -307,7 +295,7 @@ public final class WholeTransactions {
                 .orElseGet(this::currentEnds);
         return limits != null
                 && lanes.values().stream()
-                        .noneMatch(lane -> mayContinue(lane, group, limits) && position(lane) < limits.of(lane));
+                        .noneMatch(lane -> mayContinue(lane, group, limits) && lane.position(input) < limits.of(lane));
     }
 
     private boolean mayContinue(Lane lane, Group group, Ends limits) {
@@ -317,10 +305,6 @@ public final class WholeTransactions {
         // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
         return !input.isPaused(lane.partition)
                 && (lane.mirror == null ? lane.arrivalStep < limits.step() : lane.mirror.equals(group.mirror()));
-    }
-
-    long position(Lane lane) {
-        return lane.isParked() ? lane.parkedAt : input.position(lane.partition);
     }
 
     /** Asks the brokers at most once in a step. */
@@ -339,13 +323,13 @@ public final class WholeTransactions {
     /** Parks the lanes that are far ahead, and reads on in those that the next groups need. */
     private void steer() {
         Collection<Group> next = nextGroups();
-        long share = shareOf(lanes.values());
+        long share = memory.shareOf(lanes.values());
         for (Lane lane : lanes.values()) {
             Run first = lane.runs.peekFirst();
             long needed = first != null && next.contains(first.group) ? first.bytes : 0;
             long ahead = lane.bytes - needed;
             if (ahead == 0) {
-                resume(lane);
+                lane.resume(input);
             } else if (ahead > (lane.arrivalStep == step ? share : 2 * share)) {
                 Ends current = lane.isParked() ? null : currentEnds();
                 lane.park(needed + share * 3 / 2);
@@ -355,12 +339,6 @@ public final class WholeTransactions {
             }
         }
         keepFetchesShort();
-    }
-
-    /** Returns how many bytes each of these lanes may read ahead. */
-    long shareOf(Collection<Lane> all) {
-        long busy = all.stream().filter(lane -> !lane.runs.isEmpty()).count();
-        return memory.aheadBytesMax() / Math.max(1, busy);
     }
 
     /** A consumer fetches in advance. If all partitions are at their ends then, parked ones must wait for that fetch to time out. */
@@ -376,16 +354,9 @@ public final class WholeTransactions {
         if (readsAheadLeft > 0
                 && parked != null
                 && lanes.values().stream()
-                        .allMatch(lane -> lane.isParked() || known.of(lane) - position(lane) <= POLL_OFFSETS)) {
+                        .allMatch(lane -> lane.isParked() || known.of(lane) - lane.position(input) <= POLL_OFFSETS)) {
             readsAheadLeft--;
-            resume(parked);
-        }
-    }
-
-    void resume(Lane lane) {
-        if (lane.isParked()) {
-            input.seek(lane.partition, lane.parkedAt);
-            lane.parkedAt = Lane.NONE;
+            parked.resume(input);
         }
     }
 }

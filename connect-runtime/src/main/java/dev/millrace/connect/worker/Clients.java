@@ -9,6 +9,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.PluginScope;
+import dev.millrace.connect.task.SoleTaskAssignor;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.ClientFactory;
@@ -40,6 +41,7 @@ import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePo
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigRequest;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigRequest.ClientType;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the Kafka clients of a worker and its tasks from the worker's settings and the connectors' overrides.
@@ -321,8 +323,12 @@ public final class Clients {
     }
 
     /** @param replacesMember whether the group may still have the task's dead consumer */
-    Consumer<byte[], byte[]> sinkConsumer(Owner owner, boolean replacesMember) {
+    Consumer<byte[], byte[]> sinkConsumer(Owner owner, boolean replacesMember, SoleTaskAssignor.@Nullable Wish sole) {
         Map<String, Object> settings = sinkConsumerSettings(owner);
+        if (sole != null && isClassic(settings)) {
+            settings.putIfAbsent(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, List.of(SoleTaskAssignor.class));
+            settings.put(SoleTaskAssignor.WISH, sole);
+        }
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // The task applies the policy.
         String instance = instanceId(owner.task());
         if (instance.equals(settings.get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG))) {
@@ -374,12 +380,16 @@ public final class Clients {
         }
         settings.putAll(config.consumerSettings(consumerOverrides(owner), connection));
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        if (!"consumer".equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)))) {
+        if (isClassic(settings)) {
             // The consumer protocol refuses an instance whose predecessor has not left (UNRELEASED_INSTANCE_ID).
             settings.putIfAbsent(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, instanceId(owner.task()));
             settings.putIfAbsent(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, SINK_HEARTBEAT_MS);
         }
         return settings;
+    }
+
+    private static boolean isClassic(Map<String, Object> consumer) {
+        return !"consumer".equalsIgnoreCase(String.valueOf(consumer.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)));
     }
 
     /**

@@ -45,8 +45,7 @@ record PlannedWriters(
         if (connectors.stream().noneMatch(connector -> Mirror.isEnabled(connector.config()))) {
             return List.of();
         }
-        Deployment own = local.get();
-        Map<String, List<String>> topics = own != null && own.claims().containsKey(job) ? own.claims() : storedClaims();
+        Map<String, List<String>> topics = claims(job);
         List<PlannedOrigins.Writer> writers = new ArrayList<>();
         for (ConnectorPlan connector : connectors) {
             String name = connector.name();
@@ -68,7 +67,12 @@ record PlannedWriters(
         return writers;
     }
 
-    private Map<String, List<String>> storedClaims() {
+    /** Returns the planned topics of the connectors beside this one. May wait for the brokers. */
+    Map<String, List<String>> claims(String connector) {
+        Deployment own = local.get();
+        if (own != null && own.claims().containsKey(connector)) {
+            return own.claims();
+        }
         Map<String, byte[]> records = new HashMap<>();
         try (BoundedReader reader = clients.storageReader()) {
             reader.follow(

@@ -9,14 +9,18 @@ import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.SinkPorts;
 import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SinkTaskSettings;
+import dev.millrace.connect.task.SoleTaskAssignor;
 import dev.millrace.connect.task.TopicIdLookup;
 import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.connect.worker.supervision.TaskThread;
+import dev.millrace.rows.contract.TableSinkTask;
 import dev.millrace.rows.contract.TableTransform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,10 +34,17 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.connect.sink.SinkTask;
+import org.jspecify.annotations.Nullable;
 
 /** Builds and starts a sink task, on its own thread. */
 record SinkFactory(
-        WorkerConfig config, ConfiguredPlugins plugins, Clients clients, Admin admin, TaskServices services) {
+        WorkerConfig config,
+        ConfiguredPlugins plugins,
+        Clients clients,
+        Admin admin,
+        TaskServices services,
+        PlannedWriters writers,
+        StartOrder order) {
 
     WorkerTask start(
             SinkTask task,
@@ -67,9 +78,11 @@ record SinkFactory(
                 recovery,
                 Clients.readsElsewhere(connectorConfig) ? TopicIdLookup.NONE : topicIds(owner, held),
                 clients.sinkOffsetReset(owner));
+        int tasks = thread.plan().taskConfigs().size();
+        var sole = new SoleTaskAssignor.Wish(tasks);
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
-                held(held, sinkConsumer(owner)),
+                held(held, sinkConsumer(owner, tasks > 1 && task instanceof TableSinkTask ? sole : null)),
                 new SinkPorts(
                         () -> held(
                                 held,
@@ -81,7 +94,9 @@ record SinkFactory(
                         Clients.readsElsewhere(connectorConfig)
                                 ? null
                                 : services.storage().positionsOf(owner.task().connector(), admin),
-                        held(held, new ScratchFile(config.jobs().stateDir()))),
+                        held(held, new ScratchFile(config.jobs().stateDir())),
+                        writersOf(owner, held),
+                        sole),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 services.topicsInUse(owner.task()),
@@ -103,6 +118,15 @@ record SinkFactory(
         return workerTask;
     }
 
+    private ReplacedTopics.Writers writersOf(Clients.Owner owner, List<AutoCloseable> held) {
+        var watch = new AtomicReference<WriterWatch>();
+        return topics -> watch.updateAndGet(known -> known != null
+                        ? known
+                        : new WriterWatch(
+                                owner.task().connector(), writers, order, plugins, held(held, clients.storageReader())))
+                .look(topics);
+    }
+
     /** Most sinks never ask, so a connector's own admin client is created at the first call. */
     private TopicIdLookup topicIds(Clients.Owner owner, List<AutoCloseable> held) {
         var own = new AtomicReference<Admin>();
@@ -111,9 +135,9 @@ record SinkFactory(
                 .idsOf(topics);
     }
 
-    private Consumer<byte[], byte[]> sinkConsumer(Clients.Owner owner) {
+    private Consumer<byte[], byte[]> sinkConsumer(Clients.Owner owner, SoleTaskAssignor.@Nullable Wish sole) {
         try (var group = new SinkGroup(clients, admin, owner)) {
-            return clients.sinkConsumer(owner, group.mayHave(clients.instanceId(owner.task())));
+            return clients.sinkConsumer(owner, group.mayHave(clients.instanceId(owner.task())), sole);
         }
     }
 

@@ -54,7 +54,7 @@ final class TaskFactory implements TaskThread.Parts {
         var services = new TaskServices(config, clients, admin, storage, metrics, clock);
         this.sources = new SourceFactory(
                 config, clusterId, plugins, clients, admin, storage, committer, metrics, clock, services);
-        this.sinks = new SinkFactory(config, plugins, clients, admin, services);
+        this.sinks = new SinkFactory(config, plugins, clients, admin, services, jobs.writers(), jobs.order());
         this.jobs = jobs;
     }
 

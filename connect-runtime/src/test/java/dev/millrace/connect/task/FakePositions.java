@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class FakePositions implements Positions {
     public Kind kind = Kind.PLAIN;
     public Map<TopicPartition, Long> ends = Map.of();
-    public Map<TopicPartition, Long> loaded = Map.of();
+    public Map<TopicPartition, Long> announced;
     public Map<String, Set<String>> heldBack = Map.of();
     public boolean keepsOldPositions = true;
 
@@ -33,7 +33,12 @@ public final class FakePositions implements Positions {
 
     @Override
     public Map<TopicPartition, Long> loaded(Set<String> topics) {
-        return loaded;
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public Map<TopicPartition, Long> announced(Set<String> topics) {
+        return Objects.requireNonNullElse(announced, ends);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.connect.mirror.Blocks;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.metrics.Metrics;
@@ -53,12 +55,21 @@ class MirrorSinkTaskTest {
     private final List<String> batches = new ArrayList<>();
     private final FakePositions positions = new FakePositions();
     private WorkerSinkTask task;
+    private ReplacedTopics.Complete complete;
+    private boolean wantsSteps = true;
     private int transactions;
     private String refused = "bad";
 
     static SinkPorts withoutMirror(Consumer<byte[], byte[]> ends) {
         return new SinkPorts(
-                () -> ends, (partition, offset, end, records) -> end, new Blocks(), List.of(), null, new Blocks());
+                () -> ends,
+                (partition, offset, end, records) -> end,
+                new Blocks(),
+                List.of(),
+                null,
+                new Blocks(),
+                topics -> null,
+                new SoleTaskAssignor.Wish(1));
     }
 
     static FilteredDeletes withoutFilter(Consumer<byte[], byte[]> ends) {
@@ -98,7 +109,11 @@ class MirrorSinkTaskTest {
     private void start(String unwanted) {
         var committed = consumer.committed(Set.copyOf(PARTITIONS));
         consumer = new RecordingConsumer();
-        sink.onStart = context -> TableSinkContext.of(context).requestWholeTransactions();
+        sink.onStart = context -> {
+            if (wantsSteps) {
+                TableSinkContext.of(context).requestWholeTransactions();
+            }
+        };
         sink.onPut = this::write;
         var id = new TaskId("copy", 0);
         var errors = new ErrorHandler(id, ErrorPolicy.of(Map.of()), List.of(), clock, counters);
@@ -115,7 +130,15 @@ class MirrorSinkTaskTest {
                         TopicIdLookup.NONE,
                         "earliest"),
                 consumer,
-                new SinkPorts(() -> ends, this::read, new Blocks(), List.of(unwanted), positions, new Blocks()),
+                new SinkPorts(
+                        () -> ends,
+                        this::read,
+                        new Blocks(),
+                        List.of(unwanted),
+                        positions,
+                        new Blocks(),
+                        topics -> complete,
+                        new SoleTaskAssignor.Wish(1)),
                 new Transformations<>(List.of(Links.of(new Filter(unwanted)))),
                 new Converters(
                         new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),
@@ -164,6 +187,10 @@ class MirrorSinkTaskTest {
 
     /** Each transaction has changes such as 1=a, or 1 for a delete. Odd keys are in partition 1. */
     private void commit(String... changes) {
+        commit(50, changes);
+    }
+
+    private void commit(int steps, String... changes) {
         for (String transaction : changes) {
             transactions++;
             for (String change : transaction.split(" ")) {
@@ -172,7 +199,7 @@ class MirrorSinkTaskTest {
                         change.length() == 1 ? null : change.substring(2).getBytes(UTF_8));
             }
         }
-        run(50);
+        run(steps);
     }
 
     private void run(int steps) {
@@ -191,6 +218,7 @@ class MirrorSinkTaskTest {
     /** One record at a time, so that only the worker can join transactions. */
     private void fetch() {
         PARTITIONS.stream()
+                .filter(consumer.assignment()::contains)
                 .filter(partition -> !consumer.paused().contains(partition))
                 .forEach(partition -> recordsOf(partition.partition()).stream()
                         .skip(consumer.position(partition))
@@ -298,6 +326,20 @@ class MirrorSinkTaskTest {
         assertThat(batches).containsExactly("1-yes", "1");
     }
 
+    @Test
+    void without_steps_an_empty_batch_completes_a_replaced_topic_after_its_records() {
+        wantsSteps = false;
+        start();
+        TableSinkContext.of(sink.context()).replace(Set.of("t"));
+        sink.onEmptyPut = context -> batches.addAll(TableSinkContext.of(context).completed());
+        complete = new ReplacedTopics.Complete(Set.of("t"), Map.of(PARTITIONS.get(1), 2L));
+
+        commit("1=a");
+        commit("3=a");
+
+        assertThat(batches).containsExactly("1=a", "3=a", "t");
+    }
+
     @Nested
     class WithPositions {
         /** Fills a batch. */
@@ -341,18 +383,73 @@ class MirrorSinkTaskTest {
         }
 
         @Test
-        void the_rest_of_a_first_load_comes_before_the_first_step() {
-            commit("1=a 2=a 3=a");
-            positions.loaded = Map.of(PARTITIONS.get(1), 1L);
+        void a_first_load_flows_into_one_step_that_ends_at_the_first_position() {
+            positions.kind = Positions.Kind.LOADING;
+            commit("1=" + LARGE + " 3=a");
+            assertThat(batches).containsExactly("1", "3");
+            assertThat(consumer.committed(Set.copyOf(PARTITIONS)).values()).allMatch(offset -> offset.offset() == 0);
 
-            announce(1, 2, 10);
+            positions.kind = Positions.Kind.STEPPED;
+            announce(1, 2, 1);
+            commit("2=a 5=a");
 
-            assertThat(batches).containsExactly("(1)", "23.");
+            assertThat(batches).containsExactly("1", "3", "2.");
+        }
+
+        @Test
+        void a_step_without_an_end_that_its_writer_restarts_waits_for_its_position() {
+            onRecord = (step, record) ->
+                    Optional.of(step).filter(SinkStep::isOpenEnded).ifPresent(SinkStep::restart);
+            commit("1=" + LARGE + " 3=a");
+            assertThat(batches).containsExactly("1");
+
+            announce(0, 2, 10);
+
+            assertThat(batches).containsExactly("1", "1", "3.");
+        }
+
+        @Test
+        void the_first_batch_of_a_large_step_has_a_record_of_each_new_partition() {
+            announce(2, 1, 0);
+            commit(4, "2=" + LARGE + " 4=" + LARGE);
+            commit("1=a");
+
+            assertThat(batches).containsExactly("12", "4.");
+        }
+
+        @Test
+        void a_replaced_plain_topic_is_one_step_up_to_where_its_writers_have_caught_up() {
+            positions.kind = Positions.Kind.PLAIN;
+            var context = TableSinkContext.of(sink.context());
+            onRecord =
+                    (step, record) -> assertThat(context.completed()).isEqualTo(step == null ? Set.of() : Set.of("t"));
+            context.replace(Set.of("t"));
+            commit("1=a", "2=a", "3=a");
+            assertThat(batches).isEmpty();
+
+            complete = new ReplacedTopics.Complete(Set.of("t"), Map.of(PARTITIONS.get(0), 1L, PARTITIONS.get(1), 1L));
+            run(10);
+
+            assertThat(batches).containsExactly("12.", "(3)");
+        }
+
+        @Test
+        void a_step_waits_for_a_partition_that_the_consumer_has_yet_to_find() {
+            consumer.updatePartitions("t", List.of(new PartitionInfo("t", 1, null, null, null)));
+            consumer.rebalance(PARTITIONS.subList(0, 1));
+            announce(1, 1, 0);
+            commit("1=a 2=a");
+            assertThat(batches).isEmpty();
+
+            consumer.rebalance(PARTITIONS);
+            run(10);
+
+            assertThat(batches).containsExactly("12.");
         }
 
         @Test
         void no_offset_of_an_open_step_is_committed_and_a_pause_starts_it_over() {
-            commit("1=" + LARGE);
+            commit(0, "1=" + LARGE);
             announce(0, 2, 8);
             assertThat(consumer.committed(Set.copyOf(PARTITIONS)).values()).allMatch(offset -> offset.offset() == 0);
 
@@ -365,10 +462,11 @@ class MirrorSinkTaskTest {
         @Test
         void a_step_goes_on_if_its_position_no_longer_holds() {
             positions.keepsOldPositions = false;
-            commit("1=" + LARGE + " 3=" + LARGE + " 5=a");
+            announce(0, 2, 0);
+            commit(2, "1=" + LARGE);
 
-            announce(0, 2, 1);
-            announce(0, 3, 10);
+            announce(0, 3, 0);
+            commit("3=" + LARGE + " 5=a");
 
             assertThat(batches).containsExactly("1", "3", "5.");
         }

@@ -26,6 +26,7 @@ final class ScriptedSink extends SinkTask {
     Consumer<SinkTaskContext> onStart = context -> {};
     Consumer<SinkTaskContext> onOpen = context -> {};
     Consumer<SinkTaskContext> onPut = context -> {};
+    Consumer<SinkTaskContext> onEmptyPut = context -> {};
     Consumer<SinkTaskContext> onPreCommit = context -> {};
     Map<TopicPartition, OffsetAndMetadata> safe;
     Map<TopicPartition, OffsetAndMetadata> offered = Map.of();
@@ -56,9 +57,7 @@ final class ScriptedSink extends SinkTask {
             values.add(record.value());
             records.add(record);
         }
-        if (!batch.isEmpty()) {
-            onPut.accept(context);
-        }
+        (batch.isEmpty() ? onEmptyPut : onPut).accept(context);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
 /** A sink over a stepped and a plain topic. MirrorSinkTaskTest has the steps of a whole task. */
-class SinkStepsTest implements WholeTransactions.Input {
+class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
     private static final TopicPartition STEPPED = new TopicPartition("stepped", 0);
     private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
     private static final int POLL_RECORDS = 500;
@@ -37,7 +38,10 @@ class SinkStepsTest implements WholeTransactions.Input {
     private final HeldMemory memory = new HeldMemory(40_000_000);
     private final WholeTransactions whole = new WholeTransactions(this, memory);
     private Set<TopicPartition> paused = Set.of();
-    private final SinkSteps steps = new SinkSteps(whole, positions, new Blocks(), this::seek, held -> paused = held);
+    private ReplacedTopics.Complete complete;
+    private final SinkSteps steps =
+            new SinkSteps(whole, positions, new ReplacedTopics(topics -> complete), new Blocks(), this);
+    private final List<Set<String>> completions = new ArrayList<>();
     private long nowMs;
 
     SinkStepsTest() {
@@ -54,6 +58,9 @@ class SinkStepsTest implements WholeTransactions.Input {
             for (var record : batch) {
                 assertThat(record.offset() + 1)
                         .isEqualTo(delivered.merge(steps.step() == null ? PLAIN : STEPPED, 1L, Long::sum));
+            }
+            if (steps.step() != null && steps.step().isLastBatch()) {
+                completions.add(steps.completed());
             }
             Optional.ofNullable(steps.step()).ifPresent(step -> steps.onWritten(step, nowMs));
         }
@@ -79,9 +86,10 @@ class SinkStepsTest implements WholeTransactions.Input {
 
     @Test
     void records_beyond_the_position_stay_in_their_topic_if_they_are_many() {
+        positions.announced = Map.of(STEPPED, 29_999L); // A job has yet to get there.
         written.put(STEPPED, 30_000L);
         run(100);
-        assertThat(whole.stepped.get(STEPPED).bytes).isLessThan(memory.aheadBytesMax());
+        assertThat(whole.stepped().get(STEPPED).bytes).isLessThan(memory.aheadBytesMax());
 
         positions.ends = Map.of(STEPPED, 29_999L);
         run(100);
@@ -145,6 +153,48 @@ class SinkStepsTest implements WholeTransactions.Input {
         assertThat(shown).isEmpty();
     }
 
+    @Test
+    void a_load_that_stalls_makes_way_for_other_topics_and_comes_again_at_its_position() {
+        written.put(STEPPED, 10_000L);
+        run(3_000);
+        assertThat(delivered).containsEntry(STEPPED, 10_000L);
+
+        written.put(PLAIN, 1L);
+        run(600);
+        assertThat(delivered).containsEntry(PLAIN, 1L).containsEntry(STEPPED, 0L);
+
+        positions.ends = Map.of(STEPPED, 10_000L);
+        run(100);
+        assertThat(delivered).containsEntry(STEPPED, 10_000L);
+        assertThat(completions).hasSize(1);
+    }
+
+    @Test
+    void a_replaced_topic_waits_for_a_position_that_completes_it_while_the_others_go_on() {
+        steps.replace(Set.of(STEPPED.topic()));
+        written.putAll(Map.of(STEPPED, 10_000L, PLAIN, 1L));
+        positions.ends = Map.of(STEPPED, 1L);
+        complete = new ReplacedTopics.Complete(Set.of(STEPPED.topic()), Map.of(STEPPED, 2L));
+        run(100);
+        assertThat(delivered).containsEntry(PLAIN, 1L).containsEntry(STEPPED, 0L);
+
+        positions.ends = Map.of(STEPPED, 10_000L);
+        run(100);
+
+        assertThat(delivered).containsEntry(STEPPED, 10_000L);
+        assertThat(completions).containsExactly(complete.topics());
+    }
+
+    @Test
+    void a_replaced_topic_that_is_gone_gets_a_step_without_records() {
+        steps.replace(Set.of("gone"));
+        complete = new ReplacedTopics.Complete(Set.of("gone"), Map.of());
+
+        run(300);
+
+        assertThat(completions).containsExactly(Set.of("gone"));
+    }
+
     @AfterEach
     void forgetListener() {
         WarningListener.OF_THREAD.remove();
@@ -158,6 +208,20 @@ class SinkStepsTest implements WholeTransactions.Input {
     @Override
     public void seek(TopicPartition partition, long offset) {
         read.put(partition, offset);
+        if (offset < delivered.get(partition)) {
+            delivered.put(partition, offset);
+            whole.onSeek(partition);
+        }
+    }
+
+    @Override
+    public void hold(Set<TopicPartition> partitions) {
+        paused = partitions;
+    }
+
+    @Override
+    public boolean hasAll(Predicate<String> topics) {
+        return true;
     }
 
     @Override

@@ -220,13 +220,14 @@ class ClientsTest {
         @Test
         void do_not_take_the_place_of_an_abandoned_task_that_may_still_write() {
             Clients clients = clients();
-            Consumer<byte[], byte[]> abandoned = clients.sinkConsumer(sink("a name: with blanks", 0), false);
-            try (Consumer<byte[], byte[]> successor = clients.sinkConsumer(sink("a name: with blanks", 0), false)) {
+            Consumer<byte[], byte[]> abandoned = clients.sinkConsumer(sink("a name: with blanks", 0), false, null);
+            try (Consumer<byte[], byte[]> successor =
+                    clients.sinkConsumer(sink("a name: with blanks", 0), false, null)) {
                 assertThat(abandoned.groupMetadata().groupInstanceId()).isPresent();
                 assertThat(successor.groupMetadata().groupInstanceId()).isEmpty();
             }
             abandoned.close();
-            try (Consumer<byte[], byte[]> next = clients.sinkConsumer(sink("a name: with blanks", 0), false)) {
+            try (Consumer<byte[], byte[]> next = clients.sinkConsumer(sink("a name: with blanks", 0), false, null)) {
                 assertThat(next.groupMetadata().groupInstanceId()).isPresent();
             }
         }

@@ -11,6 +11,11 @@ public interface SinkStep {
     /** Returns whether the present batch ends a pass over the records. The writer then commits, unless it has put some off. */
     boolean isLastBatch();
 
+    /** Returns whether a mirror or job is still writing the step, which may take any time. After a restart, the step waits for its end. */
+    default boolean isOpenEnded() {
+        return false;
+    }
+
     /** Has a record delivered again in a further pass. */
     void putOff(SinkRecord record);
 

@@ -46,6 +46,9 @@ public interface Positions {
     /** Returns the ends of the first loads of these topics so far. No position lies before them, so they may be read early. */
     Map<TopicPartition, Long> loaded(Set<String> topics);
 
+    /** Returns the ends of these topics at their own writers' last positions, which need not agree. A topic without a position is left out. */
+    Map<TopicPartition, Long> announced(Set<String> topics);
+
     /**
      * Returns the position to which a job steps next; null if there is none with further records. It may be older than the newest one, so
      * that jobs of different speeds have positions in common. Plain topics are ignored.

@@ -82,6 +82,11 @@ public class FakePositions implements Positions {
     }
 
     @Override
+    public Map<TopicPartition, Long> announced(Set<String> topics) {
+        throw new AssertionError("for sinks only");
+    }
+
+    @Override
     public synchronized Position newest(Set<String> topics) {
         return newest;
     }

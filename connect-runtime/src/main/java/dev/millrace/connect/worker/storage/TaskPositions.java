@@ -75,6 +75,11 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     }
 
     @Override
+    public Map<TopicPartition, Long> announced(Set<String> topics) {
+        return locked(() -> choice.announced(topics));
+    }
+
+    @Override
     public @Nullable Position nextStep(Set<String> topics, @Nullable Position last) {
         synchronized (store) {
             return choice.nextStep(topics, last);

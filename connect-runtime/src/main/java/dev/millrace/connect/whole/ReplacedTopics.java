@@ -1,0 +1,69 @@
+package dev.millrace.connect.whole;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** The topics whose old rows a sink's writer is replacing, until they are complete. Task's thread only. */
+public final class ReplacedTopics {
+    private static final long LOOK_MS = 100;
+
+    /** Topics that are complete with their records before these ends. */
+    public record Complete(Set<String> topics, Map<TopicPartition, Long> ends) {
+        static final Complete NONE = new Complete(Set.of(), Map.of());
+    }
+
+    /** The sources and jobs from which a sink's topics follow. */
+    public interface Writers {
+        /** Returns null while they work on one of the topics. Leaves out the topics that depend on a halted one. */
+        @Nullable
+        Complete look(Set<String> topics);
+    }
+
+    private final Writers writers;
+    private final Set<String> names = new HashSet<>();
+    private @Nullable Complete complete;
+    private long lookAtMs;
+
+    public ReplacedTopics(Writers writers) {
+        this.writers = writers;
+    }
+
+    public Set<String> names() {
+        return names;
+    }
+
+    public void set(Set<String> topics) {
+        names.clear();
+        names.addAll(topics);
+        lookAgain();
+    }
+
+    /** Returns the topics that can be completed now. */
+    public Complete complete(long nowMs) {
+        if (!names.isEmpty() && (complete == null || complete.topics.isEmpty()) && nowMs >= lookAtMs) {
+            lookAtMs = nowMs + LOOK_MS;
+            complete = writers.look(names);
+        }
+        return Objects.requireNonNullElse(complete, Complete.NONE);
+    }
+
+    /** Returns whether some topics will be completed without the user's help. */
+    public boolean areUnderWay() {
+        return !names.isEmpty() && !Complete.NONE.equals(complete);
+    }
+
+    public void onCompleted(Set<String> topics) {
+        if (names.removeAll(topics)) {
+            lookAgain();
+        }
+    }
+
+    void lookAgain() {
+        complete = null;
+        lookAtMs = 0;
+    }
+}

@@ -1,0 +1,176 @@
+package dev.millrace.connect.whole;
+
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the positions for a sink, and chooses where its next step ends. Task's thread only. */
+final class StepGoals {
+    private static final Logger LOG = LoggerFactory.getLogger(StepGoals.class);
+
+    /** @param completed the replaced topics that have all their rows before the ends */
+    record Goal(Position position, Map<TopicPartition, Long> ends, Set<String> completed) {
+        static final Goal NONE = new Goal(new Position(0, Map.of(), Map.of()), Map.of(), Set.of());
+
+        boolean covers(Map<TopicPartition, Long> offsets) {
+            return offsets.entrySet().stream()
+                    .allMatch(each -> each.getValue() <= ends.getOrDefault(each.getKey(), -1L));
+        }
+    }
+
+    private final WholeTransactions whole;
+    private final @Nullable Positions positions;
+    private final ReplacedTopics replaced;
+    private final SinkSteps.Host host;
+    private final Set<String> syncedTopics = new HashSet<>();
+    private Set<String> topics = Set.of();
+    private Set<Problem> warnings = Set.of();
+    private @Nullable Long version;
+    private boolean hasLostEnds;
+
+    /** The partitions of the last goal for which the task had all its input. */
+    private @Nullable Set<TopicPartition> checked;
+
+    StepGoals(WholeTransactions whole, @Nullable Positions positions, ReplacedTopics replaced, SinkSteps.Host host) {
+        this.whole = whole;
+        this.positions = positions;
+        this.replaced = replaced;
+        this.host = host;
+    }
+
+    Positions positions() {
+        return Objects.requireNonNull(positions, "no topic is synced or stepped without them");
+    }
+
+    /** Returns the task's topics that are delivered in steps. */
+    Set<String> topics() {
+        return topics;
+    }
+
+    private boolean isStepped(String topic) {
+        return replaced.names().contains(topic) || positions().kindOf(topic) != Positions.Kind.PLAIN;
+    }
+
+    /** Catches up with the positions after a rebalance, and at a topic's first records. Returns false if the polled records have to be read again. */
+    boolean sync(Set<TopicPartition> polled) {
+        List<String> unknown = Stream.concat(polled.stream().map(TopicPartition::topic), replaced.names().stream())
+                .filter(topic -> !syncedTopics.contains(topic))
+                .toList();
+        try {
+            if (positions != null && (!unknown.isEmpty() || (syncedTopics.isEmpty() && !topics.isEmpty()))) {
+                positions.sync();
+                syncedTopics.addAll(unknown);
+                syncedTopics.addAll(topics);
+            }
+            return true;
+        } catch (KafkaException e) {
+            LOG.warn("The positions are not known yet: error={}", e.toString());
+            return false;
+        }
+    }
+
+    /** Sorts the lanes by the kinds of their topics, and returns whether there may be a new goal. */
+    boolean refresh() {
+        if (syncedTopics.isEmpty() || (version != null && version == positions().version())) {
+            return !replaced.names().isEmpty();
+        }
+        version = positions().version();
+        topics = whole.sortLanes(this::isStepped);
+        syncedTopics.addAll(topics);
+        Set<Problem> held = new HashSet<>();
+        positions()
+                .heldBack(topics)
+                .forEach((job, tables) -> tables.forEach(table -> held.add(Code.HELD_BACK.of(
+                        "Table {} stays behind the others, since job {} is not running; resume or mend that job.",
+                        Term.table(table),
+                        job))));
+        if (!held.equals(warnings)) {
+            warnings.forEach(Problem::withdraw);
+            held.forEach(Problem::raise);
+            warnings = held;
+        }
+        return true;
+    }
+
+    void awaitChange(long waitMs) {
+        try {
+            positions()
+                    .awaitChange(Objects.requireNonNullElse(version, positions().version()), waitMs);
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+
+    /** Has the next {@link #refresh} look again. */
+    void invalidate() {
+        version = null;
+    }
+
+    void onRebalance() {
+        syncedTopics.clear();
+        checked = null;
+    }
+
+    /** Returns the newest goal; null while the task waits for further partitions. */
+    @Nullable
+    Goal newest(long nowMs) {
+        Position position = positions().newest(topics);
+        Goal goal =
+                replaced.names().isEmpty() ? new Goal(position, position.ends(), Set.of()) : replacing(position, nowMs);
+        // A source's first position may come before the consumer has found all its topics.
+        if ((!goal.ends.keySet().equals(checked) || !goal.completed.isEmpty()) && !host.hasAll(this::isStepped)) {
+            invalidate();
+            return null;
+        }
+        checked = goal.ends.keySet();
+        return hasLostEnds ? reachable(goal) : goal;
+    }
+
+    /** Leaves the replaced topics out until they are complete, and the position has reached that point. */
+    private Goal replacing(Position position, long nowMs) {
+        ReplacedTopics.Complete complete = replaced.complete(nowMs);
+        Map<TopicPartition, Long> needed = new HashMap<>(complete.ends());
+        needed.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+        Map<TopicPartition, Long> ends = new HashMap<>(needed);
+        ends.keySet().removeIf(partition -> positions().kindOf(partition.topic()) != Positions.Kind.PLAIN);
+        ends.putAll(position.ends());
+        Set<String> completed = new Goal(position, ends, Set.of()).covers(needed) ? complete.topics() : Set.of();
+        ends.keySet().removeIf(each -> replaced.names().contains(each.topic()) && !completed.contains(each.topic()));
+        return new Goal(position, ends, completed);
+    }
+
+    /** See {@link SteppedLanes#reachable}. */
+    Goal reachable(Goal goal) {
+        Map<TopicPartition, Long> ends = whole.stepped().reachable(goal.ends);
+        hasLostEnds = !ends.equals(goal.ends);
+        return new Goal(goal.position, ends, goal.completed);
+    }
+
+    /**
+     * Returns no limit for the partitions whose further records belong to their writers' next position. Replaced topics are not among them,
+     * since their step may lock out readers.
+     */
+    Map<TopicPartition, Long> openEnds(Goal reached) {
+        Map<TopicPartition, Long> announced = positions().announced(topics);
+        return whole.stepped().partitions().stream()
+                .filter(partition -> !replaced.names().contains(partition.topic())
+                        && Objects.equals(announced.get(partition), reached.ends.get(partition)))
+                .collect(Collectors.toMap(partition -> partition, partition -> Long.MAX_VALUE));
+    }
+}
