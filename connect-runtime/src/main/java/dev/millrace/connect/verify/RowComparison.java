@@ -58,6 +58,11 @@ public final class RowComparison implements RowSides, AutoCloseable {
 
     private long openCount;
 
+    /** Creates a comparison of all rows, without a first reading. */
+    public RowComparison(long seed, Supplier<Scratch> files) {
+        this(new RowHasher(seed), key -> true, files, false);
+    }
+
     RowComparison(RowHasher hashes, LongPredicate isInDoubt, Supplier<Scratch> files, boolean keepsOtherColumns) {
         this.hashes = hashes;
         this.isInDoubt = isInDoubt.or(sample::contains);

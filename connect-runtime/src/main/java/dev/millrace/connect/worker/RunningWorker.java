@@ -331,6 +331,10 @@ public final class RunningWorker implements AutoCloseable {
         return group;
     }
 
+    public JobState jobState() {
+        return jobState;
+    }
+
     public StatusView statuses() {
         return statuses;
     }

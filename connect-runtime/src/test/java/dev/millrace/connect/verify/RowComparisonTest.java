@@ -103,6 +103,20 @@ class RowComparisonTest {
     }
 
     @Test
+    void takes_a_found_row_before_the_records_that_add_and_delete_it() {
+        var comparison = new RowComparison(7, Blocks::new);
+        comparison.found(row(0, Effect.ADDS, "1"));
+        comparison.expected(row(0, Effect.ADDS, "1"));
+        comparison.expected(row(0, Effect.DELETES, "1"));
+        comparison.end(difference -> true);
+
+        assertThat(differences(comparison))
+                .singleElement()
+                .extracting(RowDifference::expected)
+                .isNull();
+    }
+
+    @Test
     void counts_the_equal_rows_of_a_bag() {
         RowBag bag = compare(List.of(), List.of(), false).newBag();
         IntStream.range(0, 37).forEach(i -> bag.add(keyed("1")));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.verify.Verify;
 import dev.millrace.server.assembly.MillraceServer;
@@ -14,15 +15,18 @@ import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -257,30 +261,7 @@ class UnknownRowsIT {
         server.connectWorker().setTargetState(name + "-db", TargetState.STOPPED);
         server.connectWorker().worker().awaitTasksEnded(name + "-db");
 
-        var report = new Verify()
-                .run(
-                        new OperationRequest(OperationRequest.Action.VERIFY, name, List.of(), false),
-                        new OperationContext() {
-                            @Override
-                            public ConnectWorker worker() {
-                                return server.connectWorker();
-                            }
-
-                            @Override
-                            public void progress(String line) {
-                                send("a", "new");
-                            }
-
-                            @Override
-                            public boolean isLive() {
-                                return true;
-                            }
-
-                            @Override
-                            public void runToEnd() {}
-                        });
-
-        assertThat(report.summary()).contains(name + " has 1 difference");
+        assertThat(verifyWhileCounting().summary()).contains(name + " has 1 difference");
     }
 
     @Test
@@ -298,5 +279,81 @@ class UnknownRowsIT {
         Sql.execute(target, "INSERT INTO items VALUES (2, 'extra')");
 
         assertThat(run(1, "verify NAME-db")).contains("1 extra");
+    }
+
+    @Test
+    void a_row_that_changes_all_the_time_is_compared_at_the_offsets_of_its_sink() throws Exception {
+        apply("id INT PRIMARY KEY, note TEXT", FROM_TOPICS.formatted("upsert", "delete"));
+        send("a", "0");
+        awaitRows(1);
+        assertThat(verifyWhileCounting().summary()).contains(name + "-db: 1 row in 1 table, no difference");
+
+        Jdbi.create(target)
+                .useHandle(handle -> handle.execute(
+                        "CREATE TRIGGER ahead AFTER UPDATE ON items BEGIN UPDATE items SET note = note + 1; END"));
+
+        assertThat(verifyWhileCounting().summary()).contains(name + "-db: 1 row in 1 table, 1 difference");
+    }
+
+    private OperationReport verifyWhileCounting() throws InterruptedException {
+        var request = new OperationRequest(OperationRequest.Action.VERIFY, name, List.of(), false);
+        return new Verify().run(request, new OperationContext() {
+            private int count;
+
+            @Override
+            public ConnectWorker worker() {
+                return server.connectWorker();
+            }
+
+            @Override
+            public void progress(String line) {
+                send("a", Integer.toString(++count));
+            }
+
+            @Override
+            public boolean isLive() {
+                return true;
+            }
+
+            @Override
+            public void runToEnd() {}
+        });
+    }
+
+    @Test
+    void a_job_that_has_missed_a_row_differs_from_its_query_and_no_repair_mends_that() throws Exception {
+        Path file = Files.writeString(folder.resolve("numbers.csv"), "n\n1\n2\n");
+        Sql.execute(target, "CREATE TABLE items (id INT PRIMARY KEY, note INT)");
+        Files.writeString(folder.resolve("sums.yaml"), """
+                name: NAME
+                sources: {NAME: {path: numbers.csv, follow: true}}
+                jobs: {sums: {sql: 'SELECT n % 1 AS id, sum(n) AS note FROM NAME GROUP BY 1'}}
+                sinks: {db: {url: 'jdbc:sqlite:NAME.db', config: {table.name.format: items}}}
+                """.replace("NAME", name));
+        terminal.run("bin/millrace apply sums.yaml --settle 0 --url "
+                + server.httpAddress().orElseThrow());
+        await().until(this::notes, List.of("3")::equals);
+        assertThat(run(0, "verify NAME")).contains("no difference from its query", "no difference from its source");
+
+        run(0, "stop NAME-sums");
+        var cluster = server.connectWorker().worker().cluster();
+        var input = new TopicPartition(name, 0);
+        server.connectWorker().worker().awaitTasksEnded(name + "-sums");
+        var before = cluster.ends(List.of(input));
+        Files.writeString(file, "4\n", StandardOpenOption.APPEND);
+        await().until(() -> !cluster.ends(List.of(input)).equals(before));
+        await().ignoreExceptions().untilAsserted(() -> {
+            var end = new OffsetAndMetadata(cluster.ends(List.of(input)).get(input));
+            admin.alterConsumerGroupOffsets(name + "-sums", Map.of(input, end))
+                    .all()
+                    .get();
+            assertThat(run(1, "verify NAME --repair --yes"))
+                    .contains("note is 3, should be 7", "has 1 difference: recompute " + name + "-sums");
+        });
+
+        run(0, "stop NAME-NAME");
+        server.connectWorker().worker().awaitTasksEnded(name + "-" + name);
+        Files.writeString(file, "8\n", StandardOpenOption.APPEND);
+        assertThat(run(1, "verify NAME")).contains("missing n=8", "1 difference from its source");
     }
 }

@@ -84,7 +84,7 @@ public final class SqlJob implements Job {
     }
 
     /** The application refuses an unknown name. */
-    private static Format formatIn(Map<String, Object> config) {
+    public static Format formatIn(Map<String, Object> config) {
         Object name = config.get(StreamsConfig.FORMAT_CONFIG);
         return name instanceof String text && List.of(Format.names()).contains(text.strip())
                 ? Format.named(text.strip())

@@ -31,13 +31,19 @@ public record WorkerDescriptions(WorkerConfig worker, TableCheck tables, Secrets
                     .map(table -> DescribedTopic.of(table.record(), table.untyped()))
                     .toList();
         }
-        Map<String, Object> settings = KnownKeys.forSerdes(secrets.resolve(request.config()));
-        if (!settings.containsKey(RegistryConfig.URL)) {
-            worker.schemaRegistrySettings().forEach(settings::putIfAbsent);
-        }
+        Map<String, Object> settings = serdeSettings(request.config());
         return settings.getOrDefault(RegistryConfig.URL, "").toString().isBlank()
                 ? List.of()
                 : RegisteredTopics.describe(request.topic(), new RegistryConfig(settings)).stream()
                         .toList();
+    }
+
+    /** Returns the settings for the serdes of a job with this config. */
+    public Map<String, Object> serdeSettings(Map<String, String> config) {
+        Map<String, Object> settings = KnownKeys.forSerdes(secrets.resolve(config));
+        if (!settings.containsKey(RegistryConfig.URL)) {
+            worker.schemaRegistrySettings().forEach(settings::putIfAbsent);
+        }
+        return settings;
     }
 }

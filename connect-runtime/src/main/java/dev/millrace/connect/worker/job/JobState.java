@@ -46,7 +46,7 @@ public final class JobState implements AutoCloseable {
         }
     }
 
-    Path directory() {
+    public Path directory() {
         return settings.stateDir();
     }
 
@@ -56,7 +56,7 @@ public final class JobState implements AutoCloseable {
         return folders.use(applicationId, generation);
     }
 
-    synchronized <T> T memory(Class<T> type, LongFunction<T> create) {
+    public synchronized <T> T memory(Class<T> type, LongFunction<T> create) {
         return type.cast(budgets.computeIfAbsent(type, first -> create.apply(settings.stateMemoryBytes())));
     }
 

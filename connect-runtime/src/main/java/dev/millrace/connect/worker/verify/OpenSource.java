@@ -9,6 +9,7 @@ import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.connect.worker.preview.DetachedSource;
@@ -24,6 +25,7 @@ import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,19 @@ public final class OpenSource {
             converters = plugins.converters(config);
         }
         return converters;
+    }
+
+    /** Returns converters that write the same values as the source's. JSON stands in for Avro, which would register schemas. */
+    public Converters convertersWithoutRegistry() {
+        Map<String, String> settings = new HashMap<>(config);
+        for (String side : List.of(WorkerConfig.KEY_CONVERTER, WorkerConfig.VALUE_CONVERTER)) {
+            if (plugins.avroConverter(side.equals(WorkerConfig.KEY_CONVERTER), config)
+                    .isPresent()) {
+                settings.put(side, JsonConverter.class.getName());
+                settings.put(side + ".replace.null.with.default", "false");
+            }
+        }
+        return plugins.converters(settings);
     }
 
     public void read(Reader reader) throws InterruptedException {

@@ -3,7 +3,9 @@ package dev.millrace.pipeline.operate.verify;
 import dev.millrace.connect.task.Outages;
 import dev.millrace.connect.task.RecordStages;
 import dev.millrace.connect.verify.RowDifference;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.pipeline.Plural;
+import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.rows.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
-/** The result of one sink's verification. */
+/** The result of comparing a sink's target, or the topics of a job or source. */
 final class Findings {
 
     /** Of each kind of difference, so many rows of a table are named. */
@@ -40,7 +42,8 @@ final class Findings {
         }
     }
 
-    private final String sink;
+    final ConnectorType type;
+    private final String part;
     private final Map<String, Table> tables = new TreeMap<>();
     private final Map<String, Long> badRows = new TreeMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -51,8 +54,9 @@ final class Findings {
     private boolean isOutdated;
     private long unnamed;
 
-    Findings(String sink) {
-        this.sink = sink;
+    Findings(DeployedPart part) {
+        this.part = part.connector();
+        this.type = part.type();
     }
 
     /** Forgets the figures of an earlier reading. */
@@ -118,6 +122,10 @@ final class Findings {
         return cause;
     }
 
+    private boolean isCompared() {
+        return !hasFailed() && (type == ConnectorType.SINK || !tables.isEmpty());
+    }
+
     boolean hasBacklog() {
         return backlog != null;
     }
@@ -139,6 +147,11 @@ final class Findings {
                 + badRows.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** Names the command for the wrong topics of a job or source. */
+    String remedy() {
+        return (type == ConnectorType.JOB ? "recompute " : "reload ") + part;
+    }
+
     boolean agree() {
         return !hasFailed() && !isOutdated && wrong() == 0;
     }
@@ -146,12 +159,19 @@ final class Findings {
     /** Returns lines without values. */
     List<String> summary() {
         if (failure != null) {
-            return List.of(sink + ": not compared: " + failure);
+            return List.of(part + ": not compared: " + failure);
+        }
+        if (!isCompared()) {
+            return notes.stream()
+                    .map(note -> Printable.line(part + ": note: " + note))
+                    .toList();
         }
         List<String> lines = new ArrayList<>();
         long changing = sum(table -> table.changing);
-        lines.add(sink + ": " + Plural.of(sum(table -> table.rows), "row") + " in " + Plural.of(tables.size(), "table")
+        lines.add(part + ": " + Plural.of(sum(table -> table.rows), "row") + " in "
+                + Plural.of(tables.size(), type == ConnectorType.SINK ? "table" : "topic")
                 + ", " + (wrong() == 0 ? "no difference" : Plural.of(wrong(), "difference"))
+                + (type == ConnectorType.SINK ? "" : type == ConnectorType.JOB ? " from its query" : " from its source")
                 + (changing == 0 ? "" : "; " + Plural.of(changing, "row") + " changed meanwhile"));
         tables.forEach((name, table) -> {
             if (table.wrong() > 0) {
@@ -179,7 +199,7 @@ final class Findings {
                 rows.stream().sorted(),
                 unnamed == 0 ? Stream.empty() : Stream.of("and " + Plural.of(unnamed, "further difference")));
         return (hasFailed() ? Stream.ofNullable(cause) : named)
-                .map(line -> Printable.line(sink + ": " + line))
+                .map(line -> Printable.line(part + ": " + line))
                 .toList();
     }
 
@@ -200,9 +220,9 @@ final class Findings {
                         table.changing))));
         return new TreeMap<>(Map.of(
                 "name",
-                sink,
+                part,
                 "compared",
-                !hasFailed(),
+                isCompared(),
                 "tables",
                 hasFailed() ? Map.of() : byTable,
                 "bad_records",

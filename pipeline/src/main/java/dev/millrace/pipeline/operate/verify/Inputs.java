@@ -61,7 +61,7 @@ final class Inputs {
                         && source.pipeline().equals(sink.pipeline()));
     }
 
-    private Optional<OpenSource> open(DeployedPart part) {
+    Optional<OpenSource> open(DeployedPart part) {
         return part.type() == ConnectorType.SOURCE
                 ? sources.computeIfAbsent(part.connector(), name -> OpenSource.of(worker, part.config()))
                 : Optional.empty();

@@ -3,9 +3,12 @@ package dev.millrace.pipeline.operate.verify;
 import dev.millrace.connect.verify.RowSides;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.verify.OpenSource;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
@@ -13,14 +16,20 @@ import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.TargetRow;
+import dev.millrace.sql.plan.QueryPlan;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * One comparison of some sinks' targets with their inputs. A first reading of both ends compares checksums. Only if they differ, a second
@@ -39,6 +48,7 @@ final class Inspection implements AutoCloseable {
     private final Inputs inputs;
     private final List<String> tables;
     private final List<SinkCheck> sinks;
+    private final Map<String, DeployedPart> queries = new TreeMap<>();
 
     Inspection(OperationRequest request, OperationContext context) {
         this.context = context;
@@ -97,7 +107,11 @@ final class Inspection implements AutoCloseable {
                     return sink.counts(difference);
                 });
             });
-            transit.awaitChanges(sink, inputs.sourcesOf(sink.part), startMs, endMs);
+            BooleanSupplier stillDiffers = () -> {
+                sink.attempt(sink::readChanges);
+                return sink.hasDifferences();
+            };
+            transit.awaitChanges(sink.findings, stillDiffers, inputs.sourcesOf(sink.part), startMs, endMs);
             sink.attempt(() -> sink.comparison().differences(difference -> {
                 pulse.onRow();
                 sink.findings.add(difference);
@@ -105,6 +119,57 @@ final class Inspection implements AutoCloseable {
         }
         sinks.forEach(this::addNotes);
         return sinks.stream().map(sink -> sink.findings).toList();
+    }
+
+    /** Checks the queries before the compared tables, and their sources. Returns the verdict with those findings too. */
+    Verdict withQueries(Verdict ofSinks) throws InterruptedException {
+        List<Findings> all = new ArrayList<>(ofSinks.parts());
+        List<QueryCheck> checks = queries.values().stream()
+                .map(job -> new QueryCheck(worker, job))
+                .toList();
+        for (QueryCheck check : checks) {
+            check.run(pipeline, transit, pulse);
+            all.add(check.findings);
+        }
+        var computed = new QueryPlan(
+                checks.stream().flatMap(check -> check.views.stream()).toList(), null, 1);
+        for (DeployedPart part : pipeline.all()) {
+            Map<String, QueryTable> read = new TreeMap<>();
+            computed.tables().stream()
+                    .filter(table -> part.writes(table.topic()))
+                    .forEach(table -> read.put(table.topic(), new QueryTable(table, checks.get(0).format)));
+            if (part.type() == ConnectorType.SOURCE && !read.isEmpty()) {
+                all.add(checkSource(part, read));
+            }
+        }
+        return new Verdict(ofSinks.name(), all);
+    }
+
+    private Findings checkSource(DeployedPart source, Map<String, QueryTable> read) throws InterruptedException {
+        var findings = new Findings(source);
+        try (BoundedReader reader = worker.worker().committedReader()) {
+            Optional<OpenSource> open = inputs.open(source);
+            if (open.isEmpty()
+                    || pipeline.all().stream()
+                            .anyMatch(other -> !other.equals(source)
+                                    && read.keySet().stream().anyMatch(other::writes))) {
+                findings.note("its topics stand in for it, since "
+                        + (open.isEmpty() ? "it can't be read again" : "others write them too"));
+                return findings;
+            }
+            transit.awaitFirstRows(List.of(source));
+            var ends = reader.ends(worker.worker().cluster().partitions(read::containsKey));
+            var before =
+                    new TopicSnapshot(reader, ends, worker.settings().jobs().stateDir(), pulse);
+            new SourceCheck(source, open.get(), read, before, findings).run(transit);
+            if (!context.isLive() && findings.wrong() > 0) {
+                findings.note("if the source has changed since the last run, a further run may be enough");
+            }
+            OpenSource.requireSentRowsVisible(worker, source.connector());
+        } catch (KafkaException e) {
+            findings.fail("it can't be read", e);
+        }
+        return findings;
     }
 
     private void read(List<SinkCheck> some, Function<SinkCheck, RowSides> sides, Consumer<SinkCheck> onOpened)
@@ -137,7 +202,6 @@ final class Inspection implements AutoCloseable {
     private void addNotes(SinkCheck sink) {
         for (DeployedPart part : pipeline.upstream(sink.part)) {
             if (part.type() == ConnectorType.JOB && sink.wantsRowsOf(part)) {
-                sink.findings.note("the result of " + part.connector() + " is taken as it is, and not computed again");
                 Stream.concat(Stream.of(part), pipeline.upstream(part).stream())
                         .forEach(writer -> checkProgress(sink, writer));
             }
@@ -153,6 +217,12 @@ final class Inspection implements AutoCloseable {
     /** A target that equals a job's topic is right only as far as the parts before that topic have got. */
     private void checkProgress(SinkCheck sink, DeployedPart writer) {
         if (writer.type() == ConnectorType.JOB) {
+            if (JobConfig.isQuery(writer.config())) {
+                queries.put(writer.connector(), writer);
+            } else {
+                sink.findings.note(
+                        "the result of " + writer.connector() + " is taken as it is, and not computed again");
+            }
             sink.attempt(() -> Optional.ofNullable(transit.gapOf(writer)).ifPresent(sink.findings::onOutdated));
         } else {
             Optional.ofNullable(transit.standstill(writer))

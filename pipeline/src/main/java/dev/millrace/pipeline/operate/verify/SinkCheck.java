@@ -72,7 +72,7 @@ final class SinkCheck implements AutoCloseable {
         this.worker = worker;
         this.part = part;
         this.wantedTables = wantedTables;
-        this.findings = new Findings(part.connector());
+        this.findings = new Findings(part);
     }
 
     /** Opens the target for a reading. Its tables may have changed since the last. */
@@ -107,7 +107,7 @@ final class SinkCheck implements AutoCloseable {
 
     SinkTopics topics() {
         if (topics == null) {
-            topics = new SinkTopics(sink().newReader(), part);
+            topics = new SinkTopics(sink().newReader(), part::reads);
         }
         return topics;
     }

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.storage.StorageLog;
-import dev.millrace.pipeline.deployed.DeployedPart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +14,14 @@ import org.apache.kafka.common.TopicPartition;
 final class SinkTopics implements AutoCloseable {
 
     private final BoundedReader reader;
-    private final DeployedPart sink;
+    private final Predicate<String> isRead;
 
     /** The offsets from which records count as new. */
     private final Map<TopicPartition, Long> marks = new HashMap<>();
 
-    SinkTopics(BoundedReader reader, DeployedPart sink) {
+    SinkTopics(BoundedReader reader, Predicate<String> isRead) {
         this.reader = reader;
-        this.sink = sink;
+        this.isRead = isRead;
     }
 
     /** Reads a topic from its beginning, while more is wanted. Returns whether it still has its first records. */
@@ -68,7 +67,7 @@ final class SinkTopics implements AutoCloseable {
     }
 
     private List<TopicPartition> partitions() {
-        return reader.partitions(sink::reads, StorageLog.TIMEOUT);
+        return reader.partitions(isRead, StorageLog.TIMEOUT);
     }
 
     @Override

@@ -8,22 +8,32 @@ import dev.millrace.connect.plan.Suspended;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.LogStatus.Phase;
 import dev.millrace.rows.contract.end.SettingRole;
+import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the rows that are on their way, while their parts work. It only excuses differences, and never stands in for a reading. */
+/** Waits for the rows that are on their way, while their parts work. It never stands in for a reading. */
 final class Transit {
 
     /** A sink of files finishes them once a minute. */
@@ -128,36 +138,90 @@ final class Transit {
         if (standstill == null) {
             return null;
         }
-        try (var input = new SinkTopics(worker.committedReader(), job)) {
+        try (var input = new SinkTopics(worker.committedReader(), job::reads)) {
             var committed = committed(job);
             // A group has no offsets for a global table.
             input.mark(partition -> committed.isEmpty() || committed.containsKey(partition));
-            boolean holdsResults = worker.cluster().commits(Objects.requireNonNull(job.group())).values().stream()
-                    .anyMatch(OffsetMetadata::awaitsPosition);
-            return input.isPassed(committed) && !holdsResults
+            return input.isPassed(committed) && !holdsResults(job)
                     ? null
                     : job.connector() + " is " + standstill
                             + ", and has records yet to read: let it catch up, then verify again";
         }
     }
 
-    /** Follows a sink's topics until no difference is left, or its sources have sent all changes up to the end of the reading. */
-    void awaitChanges(SinkCheck sink, List<DeployedPart> sources, long startMs, long endMs)
+    private boolean holdsResults(DeployedPart job) {
+        return worker.cluster().commits(Objects.requireNonNull(job.group())).values().stream()
+                .anyMatch(OffsetMetadata::awaitsPosition);
+    }
+
+    /** Returns offsets at which a job's topics have the whole result of its input: their ends at rest, or else a position. Null if it reaches neither. */
+    @Nullable
+    Map<TopicPartition, Long> awaitState(DeployedPart job, Set<String> repartitionTopics, DeployedPipeline pipeline)
             throws InterruptedException {
-        if (sink.findings.hasBacklog()) {
-            return; // A new record is no excuse where the sink does not write it.
+        Predicate<String> isRead = topic -> job.reads(topic) || repartitionTopics.contains(topic);
+        var partitions = worker.cluster().partitions(isRead.or(job::writes));
+        BoundedReader reader = worker.committedReader();
+        try (var input = new SinkTopics(reader, isRead)) {
+            for (long limitMs = nowMs() + SLACK_MS; ; pulse.pause(job.connector() + " to process its input")) {
+                var ends = reader.ends(partitions);
+                input.mark(partition -> true);
+                var committed = committed(job);
+                // The cluster's ends include open transactions.
+                if (!committed.isEmpty()
+                        && input.isPassed(committed)
+                        && !holdsResults(job)
+                        && ends.equals(worker.cluster().ends(partitions))) {
+                    return ends;
+                }
+                Position position = positionOf(job, pipeline);
+                if (position != null || !isLive || nowMs() > limitMs) {
+                    return position == null ? null : position.ends();
+                }
+            }
         }
-        sink.attempt(sink::readChanges);
+    }
+
+    /** Plain input and the timers of a job in Java can change a result while its position stays. A halted job's position may be compacted away. */
+    private @Nullable Position positionOf(DeployedPart job, DeployedPipeline pipeline) {
+        Positions positions = worker.storage().positionsOf("", worker.admin());
+        if (positions == null) {
+            return null;
+        }
+        positions.sync();
+        Set<String> topics = new HashSet<>(job.wiring().outputs());
+        for (DeployedPart part :
+                Stream.concat(Stream.of(job), pipeline.upstream(job).stream()).toList()) {
+            if (part.type() == ConnectorType.JOB && (!JobConfig.isQuery(part.config()) || standstill(part) != null)) {
+                return null;
+            }
+            topics.addAll(part.wiring().inputs());
+        }
+        boolean areStepped = topics.stream().allMatch(topic -> positions.kindOf(topic) == Positions.Kind.STEPPED);
+        return areStepped ? positions.nextStep(topics, null) : null;
+    }
+
+    /**
+     * Waits until no difference is left, or the sources have sent all changes up to the end of the reading.
+     *
+     * @param stillDiffers reads the new records
+     */
+    void awaitChanges(
+            Findings findings, BooleanSupplier stillDiffers, List<DeployedPart> sources, long startMs, long endMs)
+            throws InterruptedException {
+        // A new record is no excuse where the sink does not write it.
+        if (findings.hasBacklog() || !stillDiffers.getAsBoolean()) {
+            return;
+        }
         long limitMs = endMs + PAUSE_MS_MAX + READINGS_PER_COMPARISON * (endMs - startMs) + SLACK_MS;
         for (DeployedPart source : isLive ? sources : List.<DeployedPart>of()) {
-            for (boolean hasSent = false; !hasSent && sink.hasDifferences(); sink.attempt(sink::readChanges)) {
+            for (boolean hasSent = false; stillDiffers.getAsBoolean() && !hasSent; ) {
                 String standstill = standstill(source);
                 if (standstill != null || nowMs() > limitMs) {
-                    sink.findings.onBacklog(
+                    findings.onBacklog(
                             source.connector() + " is " + Objects.requireNonNullElse(standstill, "behind its source"));
                     break;
                 }
-                hasSent = hasSent(source, endMs, sink.findings);
+                hasSent = hasSent(source, endMs, findings);
                 if (!hasSent) {
                     pulse.pause("the changes of " + source.connector() + " that may be on their way");
                 }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.verify;
 
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.operate.OperationReport;
 import java.util.Collection;
@@ -9,31 +10,31 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Words the findings of all sinks as a report. */
-record Verdict(String name, List<Findings> sinks) {
+/** Words the findings of all parts as a report. */
+record Verdict(String name, List<Findings> parts) {
 
     boolean agree() {
-        return sinks.stream().allMatch(Findings::agree);
+        return parts.stream().allMatch(Findings::agree);
     }
 
     private long wrong() {
-        return sinks.stream().mapToLong(Findings::wrong).sum();
+        return parts.stream().mapToLong(Findings::wrong).sum();
     }
 
     /** Returns the number of differences that a repair would work on now. */
     long mendable() {
-        return sinks.stream()
+        return of(ConnectorType.SINK)
                 .filter(sink -> !sink.hasBacklog())
                 .mapToLong(sink -> sink.sum(Findings.Table::wrong))
                 .sum();
     }
 
     private long sum(ToLongFunction<Findings.Table> figure) {
-        return sinks.stream().mapToLong(sink -> sink.sum(figure)).sum();
+        return of(ConnectorType.SINK).mapToLong(sink -> sink.sum(figure)).sum();
     }
 
     OperationReport report() {
-        return report(agree(), state() + (mendable() > 0 ? ": --repair mends them" : ""), rows(), null);
+        return report(agree(), state() + remedies(mendable() > 0), rows(), null);
     }
 
     /** Without all targets, the user would agree to unknown changes. */
@@ -41,8 +42,8 @@ record Verdict(String name, List<Findings> sinks) {
         String work = "add " + Plural.of(sum(table -> table.missing), "row") + ", overwrite "
                 + Plural.of(sum(table -> table.different), "row") + " and delete "
                 + Plural.of(sum(table -> table.extra), "row");
-        boolean isKnown = sinks.stream().noneMatch(Findings::hasFailed);
-        return wrong() == 0 || !isKnown
+        boolean isKnown = of(ConnectorType.SINK).noneMatch(Findings::hasFailed);
+        return of(ConnectorType.SINK).allMatch(sink -> sink.wrong() == 0) || !isKnown
                 ? report()
                 : report(true, "a repair of " + name + " would " + work, rows(), work);
     }
@@ -56,9 +57,28 @@ record Verdict(String name, List<Findings> sinks) {
                         null)
                 : report(
                         false,
-                        state() + " after the repair",
+                        state() + " after the repair" + remedies(false),
                         Stream.concat(rows().stream(), refusals.stream()).toList(),
                         null);
+    }
+
+    private String remedies(boolean offersRepair) {
+        List<String> others = parts.stream()
+                .filter(part -> part.type != ConnectorType.SINK && part.wrong() > 0 && !part.hasBacklog())
+                .map(Findings::remedy)
+                .toList();
+        if (others.isEmpty()) {
+            return offersRepair ? ": --repair mends them" : "";
+        }
+        return ": " + String.join(", ", others) + (offersRepair ? "; --repair mends only the targets" : "");
+    }
+
+    private Stream<Findings> of(ConnectorType type) {
+        return parts.stream().filter(part -> part.type == type);
+    }
+
+    private List<Map<String, Object>> figures(ConnectorType type) {
+        return of(type).map(Findings::figures).toList();
     }
 
     private String state() {
@@ -69,20 +89,24 @@ record Verdict(String name, List<Findings> sinks) {
     }
 
     private List<String> rows() {
-        return sinks.stream().flatMap(sink -> sink.rows().stream()).toList();
+        return parts.stream().flatMap(part -> part.rows().stream()).toList();
     }
 
     private OperationReport report(boolean succeeded, String verdict, List<String> rows, @Nullable String destroys) {
         return new OperationReport(
                 succeeded,
-                Stream.concat(sinks.stream().flatMap(sink -> sink.summary().stream()), Stream.of(verdict))
+                Stream.concat(parts.stream().flatMap(part -> part.summary().stream()), Stream.of(verdict))
                         .toList(),
                 rows,
                 Map.of(
                         "differences",
                         wrong(),
                         "sinks",
-                        sinks.stream().map(Findings::figures).toList()),
+                        figures(ConnectorType.SINK),
+                        "jobs",
+                        figures(ConnectorType.JOB),
+                        "sources",
+                        figures(ConnectorType.SOURCE)),
                 destroys);
     }
 }

@@ -22,7 +22,7 @@ public final class Verify implements Operation {
                 return repair(request, context);
             }
             try (var inspection = new Inspection(request, context)) {
-                var verdict = new Verdict(request.name(), inspection.compare());
+                var verdict = inspection.withQueries(new Verdict(request.name(), inspection.compare()));
                 return request.action() == OperationRequest.Action.REPAIR ? verdict.asPlan() : verdict.report();
             }
         } catch (Pulse.CancelledException e) {
@@ -39,7 +39,7 @@ public final class Verify implements Operation {
         try (var first = new Inspection(request, context)) {
             var before = new Verdict(request.name(), first.compare());
             if (before.agree()) {
-                return before.report();
+                return first.withQueries(before).report();
             }
             suspension.restart(context.isLive() ? first.partsToRestart() : List.of(), context, "");
             context.runToEnd();
@@ -56,7 +56,7 @@ public final class Verify implements Operation {
             try (Inspection inspection = next.get()) {
                 var verdict = new Verdict(before.name(), inspection.compare());
                 if (verdict.mendable() == 0 || (verdict.mendable() == left && round > 1) || round == REPAIRS_MAX) {
-                    return verdict.afterRepairOf(before, repairs.refusals());
+                    return inspection.withQueries(verdict).afterRepairOf(before, repairs.refusals());
                 }
                 left = verdict.mendable();
                 repairs = new Repairs();

@@ -3,7 +3,9 @@ package dev.millrace.operations.query;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.operations.cluster.ClusterException;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.sql.QueryPlanners;
+import dev.millrace.pipeline.sql.QueryTasks;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.OrderedQuery;
@@ -14,8 +16,11 @@ import dev.millrace.sql.topic.TopicRows;
 import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.Topology;
+import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.record.topic.Format;
 import dev.millrace.streams.record.topic.TopicFormat;
+import dev.millrace.streams.state.table.MemoryStorage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -53,9 +58,10 @@ public final class LiveQuery {
     private final QueryResult result;
     private final TopicReader reader;
     private final long sufficientRows;
+    private final List<MemoryStorage> storages = new ArrayList<>();
 
     /** Null once it has filled the heap. */
-    private @Nullable MemoryTasks tasks;
+    private @Nullable QueryTasks tasks;
 
     /**
      * Plans a query.
@@ -89,12 +95,22 @@ public final class LiveQuery {
                 ? Long.MAX_VALUE
                 : sufficientRows(query.query().root());
         this.reader = new TopicReader(consumer, topology.sourceTopics(), topology.tableTopics());
-        this.tasks =
-                new MemoryTasks(topology.plan(), reader.partitions(), (topic, partition, key, value, time, headers) -> {
+        this.tasks = new QueryTasks(
+                topology.plan(),
+                reader.partitions(),
+                FailureResponse.FAIL,
+                this::newStorage,
+                (topic, partition, key, value, time, headers) -> {
                     if (topic.equals(RESULT_TOPIC)) {
                         rows.accept(key, value);
                     }
                 });
+    }
+
+    private MemoryStorage newStorage() {
+        var storage = new MemoryStorage();
+        storages.add(storage);
+        return storage;
     }
 
     private static QueryPlan planOf(Query query) {
@@ -127,6 +143,8 @@ public final class LiveQuery {
     public State step() {
         try {
             return compute(requireNonNull(tasks));
+        } catch (PipelineException e) {
+            throw ClusterException.refused(e.getMessage());
         } catch (TimeoutException e) {
             if (!options.follows()) {
                 throw e;
@@ -134,15 +152,19 @@ public final class LiveQuery {
             return State.WAITING;
         } catch (OutOfMemoryError e) {
             tasks = null;
+            storages.clear();
             result.clear();
             throw tooLarge(options);
         }
     }
 
-    private State compute(MemoryTasks running) {
+    private State compute(QueryTasks running) {
         boolean complete = reader.read(running::process);
         running.flush(complete);
-        if (running.pack(options.bytesMax() / 2) + result.heapBytes() > options.bytesMax()) {
+        running.limitMemory(options.bytesMax() / 2);
+        long stateBytes =
+                storages.stream().mapToLong(each -> each.packedRows().length).sum();
+        if (stateBytes + result.heapBytes() > options.bytesMax()) {
             throw tooLarge(options);
         }
         return complete || result.count() >= sufficientRows ? State.CURRENT : State.READING;

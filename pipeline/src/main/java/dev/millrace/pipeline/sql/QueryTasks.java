@@ -1,9 +1,9 @@
-package dev.millrace.operations.query;
+package dev.millrace.pipeline.sql;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
-import dev.millrace.operations.cluster.ClusterException;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
@@ -14,6 +14,7 @@ import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.Defaults;
 import dev.millrace.streams.process.FailurePolicy;
+import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.RecordCollector;
@@ -22,14 +23,17 @@ import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.state.table.ByteTable;
-import dev.millrace.streams.state.table.MemoryStorage;
 import dev.millrace.streams.state.table.TableOwner;
+import dev.millrace.streams.state.table.TableStorage;
+import dev.millrace.streams.state.table.Tables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -38,51 +42,59 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the topology of a query with one partition of state: one task for each sub-topology, whose stores are on the heap. Records
+ * Runs the topology of a query with one partition of state, beside any job and from empty stores. Records
  * bypass the repartition topics. A query without a grace period needs no clock. One thread.
  */
-final class MemoryTasks {
+public final class QueryTasks {
 
     private final List<StreamTask> tasks = new ArrayList<>();
     private final Map<TopicPartition, StreamTask> readers = new HashMap<>();
     private final List<ByteTable> tables = new ArrayList<>();
-    private final List<MemoryStorage> storages = new ArrayList<>();
+    private final Counters counters = new Counters();
 
     /** @param output receives the records of the result and of the changelogs */
-    MemoryTasks(TopologyPlan plan, Set<TopicPartition> inputs, RecordCollector output) {
+    public QueryTasks(
+            TopologyPlan plan,
+            Set<TopicPartition> inputs,
+            FailureResponse onBadRow,
+            Supplier<TableStorage> storages,
+            RecordCollector output) {
         var topics = new InternalTopics("query", plan);
         var exchange = new LocalExchange(LocalRoute.of(topics, true));
         if (!exchange.topics().containsAll(topics.repartitionTopics())) {
             throw new IllegalStateException("Records can't bypass " + topics.repartitionTopics());
         }
-        var counters = new Counters();
-        var blueprint = new TaskBlueprint(topics, Defaults.NONE, FailurePolicy.FAIL_ALWAYS, 0, counters);
+        var policy = new FailurePolicy(onBadRow, onBadRow, onBadRow, null);
+        Tables stores = (changelog, owner) -> open(storages.get(), owner);
+        var blueprint = new TaskBlueprint(topics, Defaults.NONE, policy, 0, counters);
         List<TopicPartition> all = new ArrayList<>(inputs);
         exchange.topics().forEach(topic -> all.add(new TopicPartition(topic, 0)));
         for (SubTopology sub : plan.subTopologies()) {
             Set<String> read = sub.sourceTopics().stream().map(topics::physical).collect(Collectors.toSet());
-            Map<TopicPartition, @Nullable OffsetAndMetadata> offsets = new HashMap<>();
-            all.stream().filter(each -> read.contains(each.topic())).forEach(each -> offsets.put(each, null));
-            var setup = new TaskSetup(
-                    new TaskId(sub.id(), 0), offsets, output, counters, this::open, WatermarkPlan.NONE, exchange);
-            var task = new StreamTask(setup, sub, blueprint);
-            task.graph().start();
-            task.partitions().forEach(partition -> readers.put(partition, task));
-            tasks.add(task);
+            Map<Integer, Map<TopicPartition, @Nullable OffsetAndMetadata>> byTask = new TreeMap<>();
+            all.stream().filter(each -> read.contains(each.topic())).forEach(each -> byTask.computeIfAbsent(
+                            each.partition(), absent -> new HashMap<>())
+                    .put(each, null));
+            byTask.forEach((number, offsets) -> {
+                var setup = new TaskSetup(
+                        new TaskId(sub.id(), number), offsets, output, counters, stores, WatermarkPlan.NONE, exchange);
+                var task = new StreamTask(setup, sub, blueprint);
+                task.graph().start();
+                task.partitions().forEach(partition -> readers.put(partition, task));
+                tasks.add(task);
+            });
         }
         exchange.drain(tasks);
         exchange.open(partition -> true);
     }
 
-    private ByteTable open(@Nullable String changelog, TableOwner owner) {
-        var storage = new MemoryStorage();
+    private ByteTable open(TableStorage storage, TableOwner owner) {
         var table = new ByteTable(storage, owner);
-        storages.add(storage);
         tables.add(table);
         return table;
     }
 
-    void process(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+    public void process(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
         StreamTask task = requireNonNull(readers.get(partition));
         task.add(partition, records);
         try {
@@ -99,7 +111,7 @@ final class MemoryTasks {
      *
      * @param complete whether all input has been processed. Before that, a failing row may be an intermediate one
      */
-    void flush(boolean complete) {
+    public void flush(boolean complete) {
         try {
             for (StreamTask task : tasks) {
                 task.graph().afterStep(0);
@@ -118,18 +130,23 @@ final class MemoryTasks {
     }
 
     /** The engine's own line names the settings of a job. */
-    private static ClusterException failure(String row, RecordFailedException error) {
-        return ClusterException.refused("the query fails on " + row + ": "
+    private static PipelineException failure(String row, RecordFailedException error) {
+        return new PipelineException("the query fails on " + row + ": "
                 + Objects.requireNonNullElse(error.getCause(), error).getMessage());
     }
 
-    /** Packs the stores if their recent rows take more than this, and returns the size of all packed rows. Call it after a flush. */
-    long pack(long recentBytesMax) {
-        if (tables.stream().mapToLong(ByteTable::memoryBytes).sum() > recentBytesMax) {
+    /** Flushes if operators hold many changes, and moves the recent rows of the stores to their storages if they take more than this. */
+    public void limitMemory(long recentBytesMax) {
+        boolean isFull = tables.stream().mapToLong(ByteTable::memoryBytes).sum() > recentBytesMax;
+        if (isFull || tasks.stream().anyMatch(task -> task.graph().commitRequested())) {
+            flush(false);
+        }
+        if (isFull) {
             tables.forEach(table -> table.checkpoint(Uuid.ZERO_UUID, 0, 0, true));
         }
-        return storages.stream()
-                .mapToLong(storage -> storage.packedRows().length)
-                .sum();
+    }
+
+    public long badRows() {
+        return counters.failed.sum();
     }
 }

@@ -1,0 +1,179 @@
+package dev.millrace.pipeline.operate.verify;
+
+import dev.millrace.connect.verify.RowComparison;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.job.JobState;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.Plural;
+import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.operate.DeployedPipeline;
+import dev.millrace.pipeline.sql.QueryTasks;
+import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.pipeline.sql.WorkerDescriptions;
+import dev.millrace.sql.plan.Join;
+import dev.millrace.sql.plan.PlanJson;
+import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.topic.TopicRows;
+import dev.millrace.sql.translate.QueryTopology;
+import dev.millrace.streams.disk.MemoryBudget;
+import dev.millrace.streams.disk.StateDirectory;
+import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.process.FailureResponse;
+import dev.millrace.streams.process.RecordCollector;
+import dev.millrace.streams.record.topic.TopicFormat;
+import dev.millrace.streams.state.table.TableStorage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.utils.Utils;
+
+/** Computes the query of a job from the rows of its input topics and from empty stores, and compares the job's topics with the result. */
+final class QueryCheck {
+
+    private static final int ROWS_PER_MEMORY_CHECK = 500;
+
+    final Findings findings;
+    final TopicRows format;
+
+    /** The views that a recomputation must equal. */
+    final List<QueryPlan.View> views = new ArrayList<>();
+
+    private final RunningWorker worker;
+    private final DeployedPart job;
+    private final QueryPlan plan;
+
+    QueryCheck(ConnectWorker connect, DeployedPart job) {
+        JobConfig config = JobConfig.of(job.config());
+        this.worker = connect.worker();
+        var descriptions = new WorkerDescriptions(connect.settings(), connect.tableCheck(), worker.secrets());
+        Map<String, Object> serdes = descriptions.serdeSettings(config.config());
+        this.format = new TopicRows(new TopicFormat(SqlJob.formatIn(serdes), serdes));
+        this.findings = new Findings(job);
+        this.job = job;
+        this.plan = PlanJson.read(config.settings().getOrDefault(SqlJob.PLAN, ""));
+    }
+
+    void run(DeployedPipeline pipeline, Transit transit, Pulse pulse) throws InterruptedException {
+        try (BoundedReader reader = worker.committedReader()) {
+            var topics = new InternalTopics(
+                    Objects.requireNonNull(job.group()),
+                    QueryTopology.of(plan, format).plan());
+            plan.views().stream()
+                    .filter(view -> isComputable(view, pipeline, reader))
+                    .forEach(views::add);
+            var ends = views.isEmpty() ? null : transit.awaitState(job, topics.repartitionTopics(), pipeline);
+            if (ends != null) {
+                compare(new TopicSnapshot(reader, ends, worker.jobState().directory(), pulse));
+            } else {
+                views.forEach(view -> skip(view, "its job is neither at rest nor at a position"));
+            }
+        } catch (KafkaException | StreamsException | PipelineException e) {
+            findings.fail("its query can't be computed", e);
+        }
+    }
+
+    private boolean isComputable(QueryPlan.View view, DeployedPipeline pipeline, BoundedReader reader) {
+        var alone = new QueryPlan(List.of(view), null, 1);
+        String result = view.result().topic();
+        if (plan.graceMs() != null
+                || alone.nodes().stream().anyMatch(node -> node instanceof Join join && join.lookup())) {
+            return skip(view, "it depends on the order in which its events have arrived");
+        } else if (pipeline.all().stream().anyMatch(part -> !part.equals(job) && part.writes(result))) {
+            return skip(view, "another part writes its topic too");
+        }
+        for (Table table :
+                Stream.concat(alone.tables().stream(), Stream.of(view.result())).toList()) {
+            if (reader.hasLostRecords(table.topic())
+                    || (!table.changing() && worker.cluster().mayBeCompacted(table.topic()))) {
+                return skip(view, "topic " + table.topic() + " does not keep all its records");
+            }
+        }
+        return true;
+    }
+
+    private boolean skip(QueryPlan.View view, String reason) {
+        findings.note(view.result().topic() + " is taken as it is, and not computed again: " + reason);
+        return false;
+    }
+
+    /** The job's topics are read first, before compaction can replace their rows by later ones. */
+    private void compare(TopicSnapshot topics) {
+        Map<String, QueryTable> results = new HashMap<>();
+        views.forEach(view -> results.put(view.result().topic(), new QueryTable(view.result(), format)));
+        try (RowComparison comparison = topics.newComparison();
+                RowComparison computed = topics.newComparison()) {
+            results.values().forEach(result -> topics.addTo(comparison, result, findings));
+            compute(topics, (topic, partition, key, value, timeMs, headers) -> {
+                if (results.containsKey(topic)) {
+                    computed.expected(results.get(topic).row(new RecordHeaders(headers), key, value));
+                }
+            });
+            topics.pulse().step("comparing the rows of " + job.connector());
+            // Without a found side, the differences are the rows that are left after all changes.
+            computed.end(left -> {
+                QueryTable result =
+                        Objects.requireNonNull(results.get(left.row().layout().table()));
+                comparison.expected(result.withoutId(left.row()));
+                topics.pulse().onRow();
+                return false;
+            });
+            comparison.end(difference -> true);
+            comparison.differences(findings::add);
+        }
+    }
+
+    /** The stores share the memory of the worker's jobs. After a kill, the worker deletes their folder as that of a job that has left. */
+    private void compute(TopicSnapshot topics, RecordCollector output) {
+        JobState state = worker.jobState();
+        MemoryBudget memory = state.memory(
+                MemoryBudget.class,
+                bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory()));
+        String folder = "verify-" + UUID.randomUUID();
+        var directory = new StateDirectory(state.directory().resolve(folder), memory);
+        List<AutoCloseable> opened = new ArrayList<>(List.of(state.use(folder, "")));
+        memory.addThreads(1);
+        try {
+            var topology = QueryTopology.of(new QueryPlan(plan.views(), null, 1), format);
+            var inputs = Set.copyOf(worker.cluster().partitions(topology.sourceTopics()::contains));
+            Supplier<TableStorage> storages = () -> {
+                var storage = directory.open("store", new TaskId(0, opened.size()));
+                opened.add(storage);
+                return storage;
+            };
+            var tasks = new QueryTasks(topology.plan(), inputs, FailureResponse.CONTINUE, storages, output);
+            long[] rows = {0};
+            for (Table table : new QueryPlan(views, null, 1).tables()) {
+                topics.pulse().step("computing " + job.connector() + " from " + table.topic());
+                topics.read(new QueryTable(table, format), record -> {
+                    tasks.process(new TopicPartition(record.topic(), record.partition()), List.of(record));
+                    if (++rows[0] % ROWS_PER_MEMORY_CHECK == 0) {
+                        tasks.limitMemory(memory.rowBytesPerThread());
+                    }
+                });
+            }
+            tasks.flush(true);
+            if (tasks.badRows() > 0) {
+                findings.note("its result leaves out " + Plural.of(tasks.badRows(), "bad row"));
+            }
+        } finally {
+            memory.addThreads(-1);
+            opened.forEach(each -> Utils.closeQuietly(each, "a store of " + folder));
+            state.drop(folder);
+        }
+    }
+}
