@@ -386,7 +386,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             context.setBatch(step, steps.completed());
             try {
                 if (search.hasWork()) {
-                    step.split();
+                    step.split("a bad record has to be found");
                 } else {
                     instance.task().put(batch.toPut(step));
                     settings.errors().throwIfRefused();
@@ -397,7 +397,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 if (!instance.mayBlameRecord(e)) {
                     throw instance.failure(e);
                 }
-                step.split();
+                step.split("a bad record has to be found");
             } finally {
                 context.setBatch(null, Set.of());
             }

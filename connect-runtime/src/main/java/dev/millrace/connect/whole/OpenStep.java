@@ -27,7 +27,9 @@ public final class OpenStep implements SinkStep {
     private boolean isOpenEnded;
     int batches;
     boolean wantsRestart;
-    boolean wantsSplit;
+
+    @Nullable
+    String splitReason;
 
     OpenStep(int restarts, boolean hasPlainInput, Scratch scratch) {
         this.restarts = restarts;
@@ -99,7 +101,7 @@ public final class OpenStep implements SinkStep {
     }
 
     @Override
-    public void split() {
-        wantsSplit = true;
+    public void split(String reason) {
+        splitReason = reason;
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.connect.whole;
 
 import dev.millrace.connect.mirror.Scratch;
 import dev.millrace.connect.whole.StepGoals.Goal;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.position.Positions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -213,6 +214,7 @@ public final class SinkSteps {
                 enter(Phase.STREAMING, newest);
                 ends = open;
                 othersWaitSinceMs = NEVER;
+                plainUntilMs = 0;
             }
         }
     }
@@ -312,9 +314,11 @@ public final class SinkSteps {
 
     /** Does what the writer has asked for in a batch of the step. Returns whether it is to get the same batch again. */
     public boolean onWritten(OpenStep written, long nowMs) {
-        if ((written.wantsSplit || written.wantsRestart) && !streamed.isEmpty()) {
+        if ((written.splitReason != null || written.wantsRestart) && !streamed.isEmpty()) {
             giveUp();
-        } else if (written.wantsSplit) {
+        } else if (written.splitReason != null) {
+            Code.INCOMPLETE_TARGET.warn(
+                    "Readers of the target may see a transaction arrive in parts, since {}.", written.splitReason);
             Goal kept = goal;
             abandon();
             enter(Phase.IN_PARTS, kept);
@@ -336,11 +340,15 @@ public final class SinkSteps {
             }
         }
         if (step == null && written.batches > 1) {
-            plainEnds = whole.plainEnds();
-            plainUntilMs = nowMs + Math.min(nowMs - openedMs, PAUSE_MS_MAX);
+            yieldToPlainTopics(nowMs + Math.min(nowMs - openedMs, PAUSE_MS_MAX));
         }
         host.hold(step == null ? Set.of() : whole.plainPartitions());
         return false;
+    }
+
+    private void yieldToPlainTopics(long untilMs) {
+        plainEnds = whole.plainEnds();
+        plainUntilMs = untilMs;
     }
 
     private void finish() {
@@ -387,7 +395,9 @@ public final class SinkSteps {
             return 0;
         }
         failedEnds = goal.position().ends();
-        replaced.lookAgain(); // A later record may correct the cause.
+        // A later record may correct the cause, or be a missing parent.
+        replaced.lookAgain();
+        yieldToPlainTopics(nowMs + 2 * PAUSE_MS_MAX);
         giveUp();
         return Math.min(nowMs - openedMs, PAUSE_MS_MAX);
     }

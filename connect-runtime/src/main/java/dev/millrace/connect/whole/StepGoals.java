@@ -42,6 +42,7 @@ final class StepGoals {
     private Set<String> topics = Set.of();
     private Set<Problem> warnings = Set.of();
     private @Nullable Long version;
+    private boolean isOutdated;
     private boolean hasLostEnds;
 
     /** The partitions of the last goal for which the task had all its input. */
@@ -73,10 +74,10 @@ final class StepGoals {
                 .filter(topic -> !syncedTopics.contains(topic))
                 .toList();
         try {
-            if (positions != null && (!unknown.isEmpty() || (syncedTopics.isEmpty() && !topics.isEmpty()))) {
+            if (positions != null && (!unknown.isEmpty() || isOutdated)) {
                 positions.sync();
                 syncedTopics.addAll(unknown);
-                syncedTopics.addAll(topics);
+                isOutdated = false;
             }
             return true;
         } catch (KafkaException e) {
@@ -123,7 +124,7 @@ final class StepGoals {
     }
 
     void onRebalance() {
-        syncedTopics.clear();
+        isOutdated = !syncedTopics.isEmpty();
         checked = null;
     }
 

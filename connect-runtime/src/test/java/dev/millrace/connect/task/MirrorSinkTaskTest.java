@@ -488,7 +488,7 @@ class MirrorSinkTaskTest {
 
         @Test
         void a_split_step_comes_again_outside_any_step() {
-            onRecord = (step, record) -> Optional.ofNullable(step).ifPresent(SinkStep::split);
+            onRecord = (step, record) -> Optional.ofNullable(step).ifPresent(open -> open.split("it must"));
             commit("1=a 2=a 3=a 4=a");
 
             announce(1, 2, 10);

@@ -30,6 +30,6 @@ public interface SinkStep {
     /** Returns whether the task also reads topics without positions. */
     boolean hasPlainInput();
 
-    /** Ends this attempt, and has its records delivered outside any step. */
-    void split();
+    /** Ends this attempt, and has its records delivered outside any step. The worker warns of that, with the reason. */
+    void split(String reason);
 }

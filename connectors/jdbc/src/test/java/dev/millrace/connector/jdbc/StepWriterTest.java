@@ -153,6 +153,22 @@ class StepWriterTest {
         }
 
         @Test
+        void a_step_without_an_end_creates_its_tables_within_its_transaction_or_waits_for_its_end() {
+            start(1, "create table t (id int primary key, v int)");
+            add("t1=1 u1=1 u2=1 w1=1");
+            var load = new TestStep(due, 0);
+            load.isOpenEnded = true;
+            worker.step = load;
+
+            due.stream().takeWhile(record -> !load.wantsRestart).forEach(record -> task.put(List.of(record)));
+
+            assertThat(load.wantsRestart).isEqualTo(kind != TestDatabase.POSTGRESQL);
+            assertThatThrownBy(() -> rows("w")).isNotNull();
+            step("w2=1");
+            assertThat(List.of(rows("u"), rows("w"))).containsOnly(List.of("1 1", "2 1"));
+        }
+
+        @Test
         void a_row_with_fewer_fields_leaves_the_others_of_the_row_before() {
             start(1, "create table t (id int primary key, v int check (v > 0), note int)");
             Struct wide = Feed.struct("id", 1, "v", 1, "note", 7);
@@ -164,11 +180,18 @@ class StepWriterTest {
         }
 
         @Test
-        void a_row_waits_by_itself_for_a_parent_that_another_sink_writes() {
+        void a_row_waits_by_itself_for_a_parent_that_another_sink_is_slow_to_write() {
             start(
                     1,
                     "create table p (id int primary key);\ncreate table t (id int primary key, v int, foreign key (v) references p (id))");
             add("t1=1");
+            if (kind != TestDatabase.DUCKDB) {
+                assertThatThrownBy(() -> step("t2=1")).hasMessage("a row waits for its parent");
+                Copy.execute(sink.database, "insert into p values (1)");
+                step("t3=1");
+                assertThatThrownBy(() -> step("t4=2")).hasMessage("a row waits for its parent");
+                nowMs += 3_000;
+            }
 
             assertThat(new TestStep(due, 0).deliver(worker, task, () -> {})).isFalse();
         }

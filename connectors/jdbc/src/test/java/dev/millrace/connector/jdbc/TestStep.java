@@ -11,7 +11,8 @@ final class TestStep implements SinkStep {
     private final int restarts;
     private OffsetSet putOff = new OffsetSet();
     boolean isLastBatch;
-    private boolean wantsRestart;
+    boolean isOpenEnded;
+    boolean wantsRestart;
     private boolean wantsSplit;
 
     TestStep(List<SinkRecord> records, int restarts) {
@@ -49,6 +50,11 @@ final class TestStep implements SinkStep {
     }
 
     @Override
+    public boolean isOpenEnded() {
+        return isOpenEnded && !isLastBatch;
+    }
+
+    @Override
     public void putOff(SinkRecord record) {
         putOff.add(record);
     }
@@ -77,7 +83,7 @@ final class TestStep implements SinkStep {
     }
 
     @Override
-    public void split() {
+    public void split(String reason) {
         wantsSplit = true;
     }
 }

@@ -76,6 +76,11 @@ public final class Database implements AutoCloseable {
     /** The database's thread only. */
     private @Nullable LongTransaction longTransaction;
 
+    /** The last long transaction if it may create tables, until the task has committed it or rolled it back. */
+    private volatile @Nullable LongTransaction creating;
+
+    private boolean isCreatingTable;
+
     private Database(ConnectionConfig config, int idleTimeoutMs, @Nullable Contact contact) {
         this.isWatched = contact != null;
         this.contact = contact != null ? contact : new Contact();
@@ -167,7 +172,9 @@ public final class Database implements AutoCloseable {
     }
 
     private <T> T withHandle(HandleCallback<T, SQLException> work) {
-        return request(() -> longTransaction == null ? jdbi.withHandle(work) : longTransaction.run(work, true));
+        // Once such a transaction has ended, it refuses all work, which would rely on its tables.
+        LongTransaction within = creating == null ? longTransaction : creating;
+        return request(() -> within == null ? jdbi.withHandle(work) : within.run(work, true));
     }
 
     @SuppressWarnings("ReturnValueIgnored") // The caller waits only for the end.
@@ -231,8 +238,25 @@ public final class Database implements AutoCloseable {
         }));
     }
 
+    /** Has new tables created within an open transaction, so that they appear with their rows; null after its commit. */
+    public void createTablesIn(@Nullable LongTransaction transaction) {
+        creating = transaction;
+    }
+
+    /** Marks the work that creates or adopts a table. See {@link #createTablesIn}. */
+    public void setCreatingTable(boolean isCreating) {
+        isCreatingTable = isCreating;
+    }
+
+    /** Registers the undoing of what the task remembers of such work. */
+    public void ifRolledBack(Runnable undo) {
+        Optional.ofNullable(creating).ifPresent(transaction -> transaction.undos.push(undo));
+    }
+
     /** Rolls back the {@link LongTransaction}, if one is open. */
     public void rollBack() {
+        Optional.ofNullable(creating).ifPresent(transaction -> transaction.undos.forEach(Runnable::run));
+        creating = null;
         startRequest(() -> {
                     endLongTransaction();
                     return true;
@@ -329,6 +353,9 @@ public final class Database implements AutoCloseable {
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {
+        if (creating != null && isCreatingTable) {
+            return creating.start(work, true);
+        }
         return thread.start(() -> {
             endLongTransaction();
             return locked(lock, handle -> inTransaction(handle, work.asCallback()));

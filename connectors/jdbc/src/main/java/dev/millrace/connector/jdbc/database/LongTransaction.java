@@ -3,13 +3,15 @@ package dev.millrace.connector.jdbc.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.HandleConsumer;
 
 /**
  * A transaction that stays open between calls. Queries of its {@link Database} run within it. Any other transaction or definition rolls
- * it back first, since many databases would commit it. The public methods are for the task's thread, the others for the database's.
+ * it back first, since many databases would commit it; but see {@link Database#createTablesIn}. The public methods are for the task's thread, the others for the database's.
  */
 public final class LongTransaction {
     /** The transaction is rolled back, so its work has to start over. */
@@ -22,6 +24,7 @@ public final class LongTransaction {
     private final Database database;
     private final Handle handle;
     private volatile boolean isOpen = true;
+    final Deque<Runnable> undos = new ArrayDeque<>();
 
     LongTransaction(Database database, Handle handle) {
         this.database = database;

@@ -37,6 +37,15 @@ final class OrderedStep {
     /** A row may be refused twice before interim rows have made room for it. */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
+    private enum Phase {
+        /** The first round finds or creates the tables, outside the transaction. */
+        PREPARING,
+        /** The second one drops the superseded rows, moves the offsets, and writes the lowest rank. */
+        NETTING,
+        /** Each further one writes the next rank, or tries the refused rows again. */
+        WRITING
+    }
+
     /** The rows that a round leaves to the next one. */
     private static final class Remainder {
         long rows;
@@ -59,15 +68,14 @@ final class OrderedStep {
     private final Set<TableName> withPartialRows = new HashSet<>();
 
     private final Map<TableName, Target> lastTargets = new HashMap<>();
-    private final boolean hasOneTask;
     private final Map<TableName, Integer> depths = new HashMap<>();
     private final Set<TableName> withDuplicates = new HashSet<>();
     private Remainder before = new Remainder();
     private Remainder left = new Remainder();
-    private int round;
+    private Phase phase = Phase.PREPARING;
     private int rank = -1;
     private int futileRounds;
-    private boolean fitsMemory = true;
+    private int chunksOfPass;
 
     /** Whether some changes are right only if no row is set aside, and whether one was. The next attempt leaves that row out. */
     private boolean needsAllRows;
@@ -77,7 +85,6 @@ final class OrderedStep {
 
     OrderedStep(SinkStep step, StepWriter owner, StepWriter.Parts parts, JdbcSinkConfig config) {
         RowRules rules = config.rowRules();
-        this.hasOneTask = config.hasOneTask();
         this.step = step;
         this.owner = owner;
         this.parts = parts;
@@ -87,7 +94,7 @@ final class OrderedStep {
     }
 
     List<Item> itemsOf(List<SinkRecord> batch) {
-        if (round > 0) {
+        if (phase != Phase.PREPARING) {
             return parts.writer().itemsOf(batch, (record, error) -> {
                 if (!isLeftOut(record)) {
                     parts.badRecords().refuse(record, error, error);
@@ -131,18 +138,18 @@ final class OrderedStep {
 
     /** Takes a chunk, and returns whether the step is ready for its commit. */
     boolean write(List<Item> chunk) {
-        fitsMemory &= step.isLastBatch();
+        boolean fitsMemory = step.isLastBatch() && chunksOfPass == 0;
+        chunksOfPass = step.isLastBatch() ? 0 : chunksOfPass + 1;
         List<Item> remaining = writeRound(chunk);
         if (fitsMemory) {
             while (nextRound()) {
                 remaining = writeRound(
-                        round > 1
+                        phase == Phase.WRITING
                                 ? remaining
                                 : itemsOf(remaining.stream().map(Item::record).toList()));
             }
         } else {
             remaining.forEach(item -> step.putOff(item.record()));
-            fitsMemory = step.isLastBatch();
             if (!step.isLastBatch() || nextRound()) {
                 return false;
             }
@@ -160,7 +167,7 @@ final class OrderedStep {
             rank = left.nextRank;
             futileRounds = 0;
         }
-        round++;
+        phase = phase == Phase.PREPARING ? Phase.NETTING : Phase.WRITING;
         before = left;
         left = new Remainder();
         return before.rows > 0;
@@ -169,7 +176,7 @@ final class OrderedStep {
     /** Writes the rows up to the present rank, and returns the items that remain. */
     private List<Item> writeRound(List<Item> items) {
         List<Change> changes = changesOf(items);
-        if (round == 1) {
+        if (phase == Phase.NETTING) {
             Partitions.Move move = owner.move(items);
             owner.transaction().start(SinkWriter.store(move, items), false).await();
             move.applied();
@@ -188,8 +195,9 @@ final class OrderedStep {
                 .filter(change -> change.rank > 0 && isKeyedDelete(change.row))
                 .forEach(change ->
                         left.parentsWithDeletes.add(change.row.target().table()));
-        List<Item> remaining =
-                round == 0 ? items : later.stream().map(Change::item).toList();
+        List<Item> remaining = phase == Phase.PREPARING
+                ? items
+                : later.stream().map(Change::item).toList();
         left.rows += remaining.size();
         return remaining;
     }
@@ -202,13 +210,13 @@ final class OrderedStep {
             Item item = items.get(i);
             SinkRow row = item.row();
             if (row == null
-                    || (round == 1
+                    || (phase == Phase.NETTING
                             && (isNetted(row)
                                     ? isLeftOut(item.record())
                                     : parts.badRecords().isLeftOut(item.record())))) {
                 continue;
             }
-            if (round == 1 && isNetted(row)) {
+            if (phase == Phase.NETTING && isNetted(row)) {
                 List<@Nullable Object> key =
                         Arrays.<@Nullable Object>asList(row.target().table(), row.key());
                 if (row.action() == SinkRow.Action.UPSERT ? !upserted.add(key) : upserted.contains(key)) {
@@ -281,11 +289,18 @@ final class OrderedStep {
                 && refusal.kind() != FailureKind.COLLISION) {
             return false;
         }
-        boolean isFinal = futileRounds >= FUTILE_ROUNDS_MAX;
-        if (!replacesByKey || needsTrials || (isFinal && refusal.byForeignKey() && !awaitsParents())) {
-            throw new GivenUpException("a key refuses a row", true);
+        if (replacesByKey ? needsTrials : refusal.byForeignKey()) {
+            throw new GivenUpException(
+                    "a key refuses a row, and "
+                            + (replacesByKey
+                                    ? "the database has no savepoints"
+                                    : "the sink does not upsert by the record's key"),
+                    true);
         }
-        if (isFinal) {
+        if (!replacesByKey || futileRounds >= FUTILE_ROUNDS_MAX) {
+            if (refusal.byForeignKey() && !awaitsParents()) {
+                throw owner.awaitParents();
+            }
             return false;
         }
         if (refusal.byForeignKey()) {
@@ -297,13 +312,13 @@ final class OrderedStep {
         return true;
     }
 
-    /** Returns whether the whole step waits for a missing parent. If not, its rows wait one by one, since another topic, task or sink may bring it. */
+    /** Returns whether the whole step waits for a missing parent without a limit, since no other topic or sink may bring it. */
     boolean awaitsParents() {
         boolean writesAllTables = depths.keySet().stream()
                 .flatMap(table -> parts.net().keysOf(table).stream())
                 .flatMap(key -> Stream.of(key.parent(), key.child()))
                 .allMatch(parts.database().terms()::hasTopic);
-        return parts.badRecords().failTheTask() && !step.hasPlainInput() && hasOneTask && writesAllTables;
+        return parts.badRecords().failTheTask() && !step.hasPlainInput() && writesAllTables;
     }
 
     private void writeInterim(List<SinkRow> rows) {

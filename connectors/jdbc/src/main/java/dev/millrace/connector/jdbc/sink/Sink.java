@@ -239,7 +239,7 @@ public final class Sink implements TableWriter {
                 isStepDue = false;
                 waiting.noteActivity();
             } else {
-                partitions.takeSeeks().forEach(context::offset);
+                (steps.isOpen() ? partitions.takeSeeks() : partitions.endBatch()).forEach(context::offset);
                 return;
             }
             writer.retryWaiting();

@@ -6,12 +6,14 @@ import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.rows.contract.SinkStep;
+import dev.millrace.rows.contract.end.Trait;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
@@ -46,8 +48,11 @@ final class StepWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StepWriter.class);
 
-    /** Each restart follows a change of a table or of the rows that are set aside. This limit ends those that lead nowhere. */
+    /** Each restart follows a change of a table or of the rows that are set aside. After so many, the task pauses and shows that it is retrying. */
     private static final int RESTARTS_MAX = 20;
+
+    /** A step waits this long for parents from other topics or sinks. Those may be waiting for its own rows. */
+    private static final long PARENTS_MS_MAX = 3_000;
 
     private final Parts parts;
     private final JdbcSinkConfig config;
@@ -58,6 +63,7 @@ final class StepWriter {
     private @Nullable OrderedStep ordered;
     private @Nullable LongTransaction transaction;
     private long pingMs;
+    private @Nullable Long parentsDueMs;
     private List<Item> chunk = new ArrayList<>();
     private long chunkBytes;
 
@@ -104,9 +110,11 @@ final class StepWriter {
         } else if (!(splits || cause instanceof GivenUpException || cause instanceof LongTransaction.EndedException)) {
             throw cause;
         }
-        if (splits || failed.restarts() == RESTARTS_MAX) {
-            LOG.info("a step is written in parts: reason={}", cause.getMessage());
-            failed.split();
+        if (splits) {
+            failed.split(String.valueOf(cause.getMessage()));
+        } else if (failed.restarts() == RESTARTS_MAX) {
+            throw new RetriableException(
+                    "a transaction has started over " + RESTARTS_MAX + " times, as after deadlocks with other writers");
         } else {
             LOG.debug("a step starts over: reason={}", cause.getMessage());
             failed.restart();
@@ -114,6 +122,9 @@ final class StepWriter {
     }
 
     private boolean take(SinkStep current, List<SinkRecord> batch) {
+        if (current.isOpenEnded() && transaction == null) {
+            beginEarly();
+        }
         List<Item> items = ordered != null
                 ? ordered.itemsOf(batch)
                 : parts.writer.itemsOf(fresh(batch), (record, error) -> {
@@ -138,11 +149,26 @@ final class StepWriter {
         return false;
     }
 
+    /** Prepares for a step that lasts as long as its source takes, and whose tables come one after the other. */
+    private void beginEarly() {
+        if (config.dialect().traits(config.connection().url()).contains(Trait.IN_PROCESS)) {
+            throw new GivenUpException("the file would be locked while the source is read", false);
+        }
+        if (config.dialect().altersInTransactions()) {
+            parts.database.createTablesIn(transaction());
+            parts.database.ifRolledBack(parts.writer::forget);
+        }
+    }
+
     /** Returns the records that the database lacks. They may show that a mark is stale. */
     List<SinkRecord> fresh(List<SinkRecord> batch) {
-        List<SinkRecord> fresh = parts.partitions.areRegular(batch) ? parts.partitions.fresh(batch, Set.of()) : null;
-        if (fresh == null || (fresh.size() < batch.size() && !parts.partitions.areRegular(batch))) {
-            throw new GivenUpException("earlier rows wait, or a topic is new", true);
+        if (!parts.partitions.areRegular(batch)) {
+            throw new GivenUpException(
+                    "earlier rows wait for their parents, or a new topic is compared with its table", true);
+        }
+        List<SinkRecord> fresh = parts.partitions.fresh(batch, Set.of());
+        if (fresh.size() < batch.size() && !parts.partitions.areRegular(batch)) {
+            throw new GivenUpException("a topic begins again", false);
         }
         return fresh;
     }
@@ -217,6 +243,7 @@ final class StepWriter {
         try {
             if (transaction != null) {
                 transaction.commit();
+                parts.database.createTablesIn(null);
             }
         } catch (JdbiException e) {
             if (!parts.database.kindOf(e).isOfRecord()) {
@@ -225,10 +252,20 @@ final class StepWriter {
             if (ordered != null && ordered.awaitsParents()) {
                 throw parts.badRecords.awaitCorrection(parts.database.explain(e), parts.database.shown(e));
             }
-            throw new GivenUpException("a deferred check has failed", ordered != null);
+            throw ordered == null ? new GivenUpException("a deferred check has failed", false) : awaitParents();
         }
+        parentsDueMs = null;
         parts.badRecords.endStep();
         end(true);
+    }
+
+    /** Returns the end of an attempt in which a key refuses a row that other topics or sinks may make valid. */
+    RuntimeException awaitParents() {
+        long nowMs = host.clockMs().getAsLong();
+        parentsDueMs = parentsDueMs == null ? nowMs + PARENTS_MS_MAX : parentsDueMs;
+        return nowMs < parentsDueMs
+                ? new RetriableException("a row waits for its parent")
+                : new GivenUpException("a foreign key or a deferred check refuses a row at its end", true);
     }
 
     /** Undoes the open step, if there is one. */

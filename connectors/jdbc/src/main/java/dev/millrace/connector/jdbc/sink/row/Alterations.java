@@ -46,7 +46,12 @@ public final class Alterations {
     /** Creates the table of a shape if it is missing and the settings allow it. */
     void createIfMissing(Shape shape) throws RowException, ValueException {
         if (rules.creates() && tables.find(shape.table()) == null) {
-            create(shape);
+            database.setCreatingTable(true);
+            try {
+                create(shape);
+            } finally {
+                database.setCreatingTable(false);
+            }
         }
     }
 

@@ -199,10 +199,7 @@ public final class Tables {
         Provenance from = provenance(record);
         try {
             require(described.places().succession(from, shape.table(), isMirrored(record)));
-            Catalog.Table found = find(shape.table());
-            Catalog.Table table = found == null ? alterations().create(shape) : found;
-            onUsed(table, record);
-            described.onFound(from, record, table, isMirrored(record));
+            Catalog.Table table = findOrCreate(shape, from);
             ChangedColumns changes = separatesKeys() && isMirrored(record) ? described.changedColumns() : null;
             String key = changes == null ? null : KeyColumn.of(shape.record());
             if (changes != null && key != null) {
@@ -231,6 +228,19 @@ public final class Tables {
             return new Target(table, columns, (int) keys);
         } catch (ValueException e) {
             throw new RowException("table " + shape.table() + ": the default of " + e.getMessage());
+        }
+    }
+
+    private Catalog.Table findOrCreate(Shape shape, Provenance from) throws RowException, ValueException {
+        database.setCreatingTable(true);
+        try {
+            Catalog.Table found = find(shape.table());
+            Catalog.Table table = found == null ? alterations().create(shape) : found;
+            onUsed(table, shape.record());
+            described.onFound(from, shape.record(), table, isMirrored(shape.record()));
+            return table;
+        } finally {
+            database.setCreatingTable(false);
         }
     }
 

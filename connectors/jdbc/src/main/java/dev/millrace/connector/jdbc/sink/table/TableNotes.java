@@ -81,7 +81,11 @@ public final class TableNotes {
     }
 
     private void keep(TableNote note) {
-        own.put(note.origin().name(), note);
+        String name = note.origin().name();
+        TableNote before = own.put(name, note);
+        if (!note.equals(before)) {
+            database.ifRolledBack(() -> own.compute(name, (same, undone) -> before));
+        }
         database.terms().put(note.name(), note.origin().topic());
     }
 
