@@ -58,7 +58,7 @@ final class SinkSubscription {
         if (pattern != null) {
             pattern.update(nowMs);
         }
-        if (wish.wasSent != null
+        if (!wish.usual.isEmpty()
                 && wantsAll != wish.isWanted
                 && !consumer.assignment().isEmpty()) {
             wish.isWanted = wantsAll;
@@ -74,7 +74,7 @@ final class SinkSubscription {
 
     /** Returns whether a rebalance is needed to get all partitions, and has not been tried. */
     boolean canBecomeSole() {
-        return !wish.isGranted && Boolean.FALSE.equals(wish.wasSent);
+        return !wish.isGranted && wish.canAsk;
     }
 
     /** Returns false while the task has yet to get partitions of these topics. */

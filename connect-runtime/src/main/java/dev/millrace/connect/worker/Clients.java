@@ -326,8 +326,7 @@ public final class Clients {
     Consumer<byte[], byte[]> sinkConsumer(Owner owner, boolean replacesMember, SoleTaskAssignor.@Nullable Wish sole) {
         Map<String, Object> settings = sinkConsumerSettings(owner);
         if (sole != null && isClassic(settings)) {
-            settings.putIfAbsent(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, List.of(SoleTaskAssignor.class));
-            settings.put(SoleTaskAssignor.WISH, sole);
+            sole.addTo(settings);
         }
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // The task applies the policy.
         String instance = instanceId(owner.task());
