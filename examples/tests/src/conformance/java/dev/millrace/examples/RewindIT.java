@@ -23,14 +23,18 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -38,6 +42,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.core.ThrowingRunnable;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -270,7 +276,7 @@ class RewindIT {
                         @Override
                         public void progress(String line) throws InterruptedException {
                             assertThat(endNs - System.nanoTime()).as(line).isPositive();
-                            if (line.startsWith("removing ")) {
+                            if (line.matches("(removing|finding) .*")) {
                                 assertThat(cancellation.timing()).as(line).isEqualTo(Cancellation.Timing.REFUSED);
                             }
                             if (breaksOff.test(line)) {
@@ -485,25 +491,17 @@ class RewindIT {
     }
 
     @Test
-    void a_table_that_is_made_again_keeps_its_grants() throws IOException {
+    void a_table_with_other_columns_keeps_its_grants_and_indexes() throws IOException {
         String target = PostgresServer.newDatabase();
         Path file = Files.writeString(folder.resolve("remade.csv"), "id,name\n1,Ann\n");
         apply("remade", "sources: {in: {path: NAME.csv, topic: NAME}}\nsinks: {db: {url: '" + target + "'}}");
         eventually(() -> assertThat(rows(target, "remade")).hasSize(1));
-        execute(target, "GRANT SELECT ON remade TO pg_monitor");
+        execute(target, "GRANT SELECT ON remade TO pg_monitor; CREATE INDEX by_id ON remade (id)");
         Files.writeString(file, "id,age\n1,30\n");
 
-        List<String> report = attempt(
-                new Reload(),
-                new OperationRequest(OperationRequest.Action.RELOAD, "remade", List.of(), false),
-                line -> {
-                    if (line.startsWith("waiting")) {
-                        eventually(() -> assertThat(run(0, "describe remade")).contains("made again"));
-                    }
-                    return false;
-                });
+        run(0, "reload remade --yes");
 
-        assertThat(report).anyMatch(line -> line.contains("give it your indexes again"));
+        assertThat(rows(target, "pg_indexes WHERE indexname = 'by_id'")).hasSize(1);
         assertThat(rows(target, "remade WHERE has_table_privilege('pg_monitor', 'remade', 'SELECT')"))
                 .containsExactly("{id=1, age=30}");
     }
@@ -694,6 +692,51 @@ class RewindIT {
         try (var postgres = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
             // The table without a key is compared.
             reloads("logged", postgres.url(), "mirror: true, follow: true");
+            deleteParts();
+        }
+    }
+
+    @Test
+    void a_reader_sees_the_old_result_or_the_new_one() throws IOException {
+        String target = PostgresServer.newDatabase();
+        try (var postgres = new PostgresSource(terminal, PostgresSource.RELEASE_18);
+                Handle source = Jdbi.open(postgres.url());
+                Handle reader = Jdbi.open(target)) {
+            source.execute(
+                    "CREATE TABLE t (id int PRIMARY KEY, v int, w int); INSERT INTO t SELECT generate_series(1, 600), 0, 0");
+            String parts = """
+    sources: {in: {url: "%s", topic: NAME, mirror: true, follow: true}}
+    jobs: {sums: {sql: "SELECT %s FROM t GROUP BY 1"}}
+    sinks: {db: {url: "%s", from: [NAME.t, sums]}}
+    """;
+            apply("read", parts.formatted(postgres.url(), "mod(id, 2) AS k, sum(v) AS v", target));
+            eventually(() -> assertThat(rows(target, "sums")).hasSize(2));
+            reader.execute(
+                    "CREATE VIEW mine AS SELECT count(*) AS n, sum(v) = (SELECT sum(v) FROM t) AS agrees, (SELECT count(w) FROM t) AS w FROM sums");
+            Set<String> seen = new LinkedHashSet<>();
+            Consumer<Runnable> underTraffic = work -> {
+                var running = CompletableFuture.runAsync(work);
+                await().pollInSameThread().pollInterval(Duration.ofMillis(5)).until(() -> {
+                    source.execute("UPDATE t SET v = v + 1 WHERE id < 4");
+                    seen.add(reader.select("SELECT mine::text FROM mine")
+                            .mapTo(String.class)
+                            .one());
+                    return running.isDone();
+                });
+                running.join();
+            };
+            Path changed =
+                    declare("read", parts.formatted(postgres.url(), "mod(id, 3) AS third, sum(v * 1.0) AS v", target));
+
+            underTraffic.accept(() -> {
+                run(0, "apply --recompute --yes --settle 0 " + changed);
+                run(0, "reload read --yes");
+                execute(postgres.url(), "ALTER TABLE t ALTER w TYPE date USING date '2020-01-01'");
+                eventually(() -> assertThat(rows(target, "t WHERE w::text = '2020-01-01'"))
+                        .hasSize(600));
+            });
+
+            assertThat(seen).containsExactly("(2,t,600)", "(3,t,600)");
             deleteParts();
         }
     }

@@ -31,10 +31,14 @@ public final class RowHashes {
     }
 
     public void add(TargetRow row) {
+        add(hash(row));
+    }
+
+    public void add(long hash) {
         if (size == hashes.length) {
             hashes = Arrays.copyOf(hashes, size + size / 2 + 1);
         }
-        hashes[size++] = hash(row);
+        hashes[size++] = hash;
         remaining++;
         isSorted = false;
     }
@@ -44,12 +48,16 @@ public final class RowHashes {
     }
 
     public boolean contains(TargetRow row) {
-        return indexOf(row) >= 0;
+        return !isEmpty() && indexOf(hash(row)) >= 0;
     }
 
     /** Removes one equal row, and returns whether there was one. */
     public boolean take(TargetRow row) {
-        int index = indexOf(row);
+        return !isEmpty() && take(hash(row));
+    }
+
+    public boolean take(long hash) {
+        int index = indexOf(hash);
         if (index >= 0) {
             taken.set(index);
             remaining--;
@@ -64,15 +72,11 @@ public final class RowHashes {
         remaining = 0;
     }
 
-    private int indexOf(TargetRow row) {
-        if (isEmpty()) {
-            return -1;
-        }
+    private int indexOf(long hash) {
         if (!isSorted) {
             Arrays.sort(hashes, 0, size);
             isSorted = true;
         }
-        long hash = hash(row);
         int low = 0;
         for (int high = size; low < high; ) {
             int middle = (low + high) >>> 1;
@@ -86,8 +90,8 @@ public final class RowHashes {
         return low < size && hashes[low] == hash ? low : -1;
     }
 
-    /** A sum ignores the order of the columns, and those that are null. */
-    private long hash(TargetRow row) {
+    /** A sum ignores the order of the columns, and those that are null. Targets store these hashes, so they must never change. */
+    public long hash(TargetRow row) {
         long sum = 0;
         for (int i = 0; i < (isOfKeys ? row.layout().keys() : row.values().length); i++) {
             String value = row.values()[i];

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.verify.Retirement;
+import dev.millrace.rows.connect.verify.SinkTarget;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,14 +21,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How each kind of target takes the changes of a mirror. */
 abstract class MirrorSinkSuite {
@@ -40,8 +48,9 @@ abstract class MirrorSinkSuite {
 
     @BeforeEach
     void connect() {
-        sourceUrl = kind.newDatabase();
-        copy = new Copy(sourceUrl, kind.newDatabase());
+        String options = kind == TestDatabase.H2 ? ";DATABASE_TO_LOWER=TRUE" : "";
+        sourceUrl = kind.newDatabase() + options;
+        copy = new Copy(sourceUrl, kind.newDatabase() + options);
     }
 
     @AfterEach
@@ -49,7 +58,7 @@ abstract class MirrorSinkSuite {
         copy.close();
     }
 
-    private void target(String script) {
+    void target(String script) {
         Copy.execute(copy.to, script);
     }
 
@@ -175,7 +184,7 @@ abstract class MirrorSinkSuite {
     }
 
     /** Gives the source's table other columns and rows, and reads them all. */
-    private void source(String columns, String values) {
+    void source(String columns, String values) {
         Copy.execute(
                 copy.from,
                 "drop table if exists t;\ncreate table t (" + columns + ");\n"
@@ -241,6 +250,132 @@ abstract class MirrorSinkSuite {
         assertThat(rows("select count(v) from t")).containsExactly("0");
     }
 
+    /** Retires the rows of t, and begins its topic again, as a reload does. */
+    void retire() {
+        try (SinkTarget target = new JdbcSinkConnector().openTarget(copy.sink)) {
+            Retirement list = target.retire("t");
+            copy.topics.get("t").forEach(record -> list.add(target.expect(record)));
+            list.finish();
+        }
+        new JdbcSinkConnector().alterOffsets(copy.sink, Collections.singletonMap(new TopicPartition("t", 0), null));
+        copy.topics.get("t").clear();
+        copy.topicId += "+";
+    }
+
+    /** Writes the new records of t as one step, of which the table must show nothing before its end. */
+    void step() {
+        List<String> before = rows("select * from t");
+        assertThat(step(() -> assertThat(rows("select * from t")).isEqualTo(before)))
+                .as("is whole")
+                .isTrue();
+    }
+
+    private boolean step(Runnable beforeBatch) {
+        var partition = new TopicPartition("t", 0);
+        Worker worker = Worker.strict();
+        worker.topicId = copy.topicId;
+        worker.mirrored = Set.of("t");
+        var task = new JdbcSinkTask(new Sink.Host(() -> 0, 1));
+        task.initialize(worker);
+        task.start(copy.sink);
+        try {
+            task.open(List.of(partition));
+            List<SinkRecord> due = copy.topics.get("t").stream()
+                    .skip(worker.rewinds.get(partition))
+                    .toList();
+            return new TestStep(due, 0).deliver(worker, task, beforeBatch);
+        } finally {
+            task.stop();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id int primary key, v int", "id int, v int"})
+    void a_step_replaces_the_retired_rows_and_no_others(String columns) {
+        source(columns, "(1, 5), (2, 6)");
+        write();
+        retire();
+        source(columns, "(2, 7), (3, 8), (4, 9)");
+        step();
+        assertThat(rows("select * from t order by id")).containsExactly("2 7", "3 8", "4 9");
+
+        retire();
+        target("insert into t values (9, 9)");
+        step();
+
+        assertThat(rows("select * from t")).containsExactly("9 9");
+    }
+
+    @Test
+    void retired_rows_go_before_new_ones_that_come_outside_a_step() {
+        source("v int", "(1), (1)");
+        write();
+        retire();
+        source("v int", "(1), (2)");
+
+        write();
+
+        assertThat(rows("select * from t")).containsExactlyInAnyOrder("1", "2");
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.contains("can't be replaced in one transaction"));
+    }
+
+    @Test
+    void a_table_gets_another_key_and_other_columns_at_once_and_keeps_the_additions_of_its_user() {
+        source("id int primary key, n int, v int", "(1, 1, 5), (2, 2, 6)");
+        write();
+        target(
+                "alter table t add note int default 7;\ncreate unique index by_n on t (n);\ncreate view mine as select n, v, note from t");
+        retire();
+        source("code varchar(9) primary key, n int, v date", "('a', 1, '2020-01-06'), ('b', 3, null), ('c', 4, null)");
+        var batches = new AtomicInteger();
+        assertThatThrownBy(() -> step(
+                        () -> assertThat(batches.incrementAndGet()).as("killed").isOne()))
+                .hasMessageContaining("killed");
+
+        step();
+
+        assertThat(rows("select * from mine order by n")).containsExactly("1 2020-01-06 7", "3 null 7", "4 null 7");
+        for (String duplicate : List.of("('z', 1)", "('a', 9)")) {
+            assertThatThrownBy(() -> target("insert into t (code, n) values " + duplicate))
+                    .hasMessageMatching("(?is).*(unique|duplicate).*");
+        }
+    }
+
+    @Test
+    void a_step_with_another_key_or_type_of_its_source_is_whole() {
+        source("id int primary key, v int", "(1, 4)");
+        write();
+        target("create view mine as select id, v from t");
+        boolean hasTrigger = copy.sink.get("connection.url").matches("jdbc:(mariadb|mysql).*");
+        if (hasTrigger) {
+            target(
+                    "create table seen (v int);\ncreate trigger note after insert on t for each row insert into seen values (new.v)");
+        }
+
+        rekey();
+        step();
+        assertThat(rows("select * from mine order by v")).containsExactly("1 5", "1 7");
+        assertThat(rows("select * from t_old")).containsExactly("1 4");
+        source("id date, v int primary key", "('2020-01-06', 5), (null, 7), (null, 8)");
+        step();
+
+        assertThat(rows("select * from mine order by v")).containsExactly("2020-01-06 5", "null 7", "null 8");
+        if (hasTrigger) {
+            assertThat(rows("select * from seen")).hasSize(5);
+        }
+    }
+
+    @Test
+    void a_step_with_another_type_keeps_the_rows_that_do_not_come_again() {
+        source("id int primary key, v int", "(1, 5), (2, 6)");
+        write();
+        source("id int primary key, v date", "(1, '2020-01-06')");
+
+        assertThat(step(() -> {})).isFalse();
+
+        assertThat(rows("select id, v from t order by id")).containsExactly("1 2020-01-06", "2 null");
+    }
+
     private void rekey() {
         source("id int primary key, v int", "(1, 5), (2, 6)");
         for (int id : List.of(1, 2)) {
@@ -274,6 +409,7 @@ abstract class MirrorSinkSuite {
 
     @Test
     void a_longer_key_without_its_tombstones_merges_no_rows() {
+        assumeTrue(kind != TestDatabase.H2, "H2 takes that refusal for a lock, and waits");
         source("id int primary key, v int", "(1, 5)");
         write();
         source("id int, v int, primary key (id, v)", "(1, 5), (1, 7)");

@@ -1,8 +1,11 @@
 package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +53,35 @@ class PostgresMirrorSinkTest extends MirrorSinkSuite {
         assertThat(rows("select * from t order by id")).containsExactly("1 1", "2 3");
         assertThat(rows("select attidentity from pg_attribute where attrelid = 't'::regclass and attname = 'n'"))
                 .containsExactly("a");
+    }
+
+    @Test
+    void views_keep_their_grants_and_an_earlier_snapshot_finds_no_empty_table() {
+        source("id int primary key, v int, gone int", "(1, 5, 0)");
+        write();
+        target("""
+    create view mine with (security_barrier) as select v from t;
+    create view further as select mine.v from mine join t using (v);
+    create view needy as select gone from t;
+    grant select (v) on further to pg_monitor;
+    alter default privileges grant select on tables to pg_monitor;
+    create function noop() returns trigger language plpgsql as 'begin return null; end';
+    create constraint trigger late after insert or delete on t initially deferred for each row execute function noop()""");
+        retire();
+        source("id int primary key, v date", "(1, '2020-01-06')");
+        assertThatThrownBy(this::step).hasMessageContainingAll("the old rows of public.t stay", "view needy", "gone");
+        assertThat(rows("select * from further, needy")).containsExactly("5 0");
+        target("drop view needy");
+
+        try (Handle reader = Jdbi.open(copy.sink.get("connection.url"))) {
+            Copy.execute(reader, "begin isolation level repeatable read;\nselect 1");
+            step();
+            assertThat(Copy.texts(reader, "select * from further")).containsExactly("2020-01-06");
+        }
+
+        assertThat(
+                        rows(
+                                "select relname, reloptions, has_any_column_privilege('pg_monitor', oid, 'select') from pg_class where relname in ('mine', 'further')"))
+                .containsExactlyInAnyOrder("mine {security_barrier=true} f", "further null t");
     }
 }

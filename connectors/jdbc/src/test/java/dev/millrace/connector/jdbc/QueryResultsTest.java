@@ -49,12 +49,11 @@ class QueryResultsTest {
         }
 
         @Test
-        void a_view_that_keeps_a_column_from_growing_stays_and_is_the_reason() throws Exception {
+        void a_materialized_view_that_keeps_a_column_from_growing_stays_and_is_the_reason() throws Exception {
             send("sums", List.of(NUMBER), 1, 5);
             run();
-            sink.database.execute("CREATE VIEW mine AS SELECT k0 FROM sums");
+            sink.database.execute("CREATE MATERIALIZED VIEW mine AS SELECT k0 FROM sums");
 
-            beginAgain();
             send("sums", List.of(Decimal.builder(2).optional().build()), 1, "5.25");
             send("sums", List.of(Decimal.builder(2).optional().build()), 1, "7");
             run();
@@ -62,8 +61,20 @@ class QueryResultsTest {
             assertThat(feed.worker.reasons)
                     .singleElement()
                     .asString()
-                    .contains("can't be widened", "view mine reads it: drop that");
-            assertThat(sink.texts("SELECT * FROM mine")).containsExactly("7");
+                    .contains("can't be widened", "view mine can't follow");
+            assertThat(sink.texts("SELECT k0 FROM sums")).containsExactlyInAnyOrder("5", "7");
+        }
+
+        @Test
+        void a_view_follows_a_column_that_grows() throws Exception {
+            send("sums", List.of(NUMBER), 1, 5);
+            run();
+            sink.database.execute("CREATE VIEW mine AS SELECT k0 FROM sums");
+
+            send("sums", List.of(Decimal.builder(2).optional().build()), 1, "5.25");
+            run();
+
+            assertThat(sink.texts("SELECT sum(k0) FROM mine")).containsExactly("10.25");
         }
 
         @Test

@@ -23,6 +23,10 @@ final class TestStep implements SinkStep {
     /** Delivers the records in batches of two, until they are written. Returns false if the writer has split the step. */
     boolean deliver(Worker worker, JdbcSinkTask task, Runnable beforeBatch) {
         worker.step = this;
+        if (records.isEmpty()) {
+            isLastBatch = true;
+            task.put(records);
+        }
         for (List<SinkRecord> due = records;
                 !due.isEmpty();
                 due = due.stream().filter(putOff::contains).toList()) {
@@ -73,6 +77,7 @@ final class TestStep implements SinkStep {
     public boolean isSuperseded(SinkRecord record) {
         return records.stream()
                 .anyMatch(later -> later.topic().equals(record.topic())
+                        && later.key() != null
                         && later.key().equals(record.key())
                         && later.kafkaOffset() > record.kafkaOffset());
     }

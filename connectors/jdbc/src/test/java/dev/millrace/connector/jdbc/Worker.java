@@ -27,6 +27,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     final List<String> reasons = new ArrayList<>();
     Set<String> mirrored = Set.of();
     SinkStep step;
+    Set<String> replaced = Set.of();
     long timeoutMs = -1;
 
     /** The id of all topics; null for a worker that knows none. */
@@ -83,6 +84,17 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     @Override
     public SinkStep step() {
         return step;
+    }
+
+    @Override
+    public boolean replace(Set<String> topics) {
+        replaced = topics;
+        return true;
+    }
+
+    @Override
+    public Set<String> completed() {
+        return step == null ? Set.of() : replaced;
     }
 
     @Override

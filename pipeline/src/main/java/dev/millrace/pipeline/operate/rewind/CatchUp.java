@@ -82,6 +82,9 @@ final class CatchUp {
             for (DeployedPart reader : extent.readers()) {
                 catchUp.await(reader);
             }
+            for (DeployedPart sink : extent.sinks()) {
+                catchUp.awaitReplacement(sink, extent);
+            }
             return catchUp.warnings;
         }
     }
@@ -117,6 +120,19 @@ final class CatchUp {
                         .filter(topic -> reader.isJob() && !part.reads(topic))
                         .count();
                 round++;
+            }
+        }
+    }
+
+    /** No offset shows that an empty result has replaced the old rows. */
+    private void awaitReplacement(DeployedPart sink, Extent extent) throws InterruptedException {
+        List<String> topics = extent.topics().stream().filter(sink::reads).toList();
+        try (OldRows rows = topics.isEmpty() ? null : OldRows.open(worker, sink.connector(), sink.config(), warnings)) {
+            while (rows != null
+                    && warnings.isEmpty()
+                    && rows.isReplacing(topics)
+                    && extent.connectors().stream().allMatch(this::runs)) {
+                pause(sink.connector());
             }
         }
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Removes the rows of jobs and mirrors from databases and indexes, before a run deletes the topics that tell them. The rows stay where the
+ * Retires the rows of jobs and mirrors in databases and indexes, before a run deletes the topics that tell them. The rows stay where the
  * next run does not write the same topic to the same table.
  */
 public final class FormerResults {

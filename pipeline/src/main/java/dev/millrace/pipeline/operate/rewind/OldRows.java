@@ -7,6 +7,7 @@ import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.connect.verify.Retirement;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes the rows of a topic's records from the target of a sink. Other rows stay. One thread, which has the plugin's class loader until the close. */
+/** Retires the rows of a topic's records in the target of a sink, or removes them if it can't replace them later. Other rows stay. One thread, which has the plugin's class loader until the close. */
 public final class OldRows implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OldRows.class);
@@ -56,9 +57,12 @@ public final class OldRows implements AutoCloseable {
     private final Map<String, Boolean> tables = new HashMap<>();
 
     private final Set<String> keyless = new TreeSet<>();
+
+    /** By topic. */
     private final Map<String, SinkTarget.Archive> archives = new HashMap<>();
 
     private @Nullable TargetRepair repair;
+    private @Nullable Retirement retirement;
     private @Nullable SinkRecord last;
 
     private OldRows(ConnectWorker worker, String name, OpenSink sink, Set<String> warnings) {
@@ -85,6 +89,9 @@ public final class OldRows implements AutoCloseable {
      * @throws PipelineException when rows would stay that the next ones don't replace
      */
     void check(String topic, @Nullable Collection<String> staying) {
+        if (target.isReplacing(topic)) {
+            return;
+        }
         SinkRecord sample = sample(topic);
         if (sample != null && target.ownsTables()) {
             return;
@@ -108,7 +115,7 @@ public final class OldRows implements AutoCloseable {
                                         .map(this::place)
                                         .noneMatch(other -> other.isEmpty() || other.equals(table)))
                         .orElseThrow(() -> doubling(cause + "its rows are not known", table));
-                archives.put(table, archive);
+                archives.put(topic, archive);
                 warnings.add(cause + "their rows, and any of yours, move from " + table + " to " + archive.name()
                         + ": drop that table when you don't need it");
             } else if (found != null) {
@@ -147,24 +154,52 @@ public final class OldRows implements AutoCloseable {
         Map<String, String> config = worker.config(name);
         Map<TopicPartition, Long> committed = worker.worker().cluster().committed(Clients.sinkGroup(name, config));
         for (String topic : topics) {
-            SinkRecord sample = target.ownsTables() ? sample(topic) : null;
-            if (sample != null) {
-                tables.put(target.table(sample), true);
+            // The sink has written no record of a topic whose predecessor's rows are still retired.
+            if (!target.isReplacing(topic)) {
+                remove(topic, committed, progress);
             }
-            for (TopicPartition partition : reader.partitions(topic)) {
-                remove(partition, committed.getOrDefault(partition, 0L), progress);
-            }
-            finish();
         }
         if (target.ownsTables()) {
             tables.keySet().forEach(target::drop);
         }
-        archives.values().forEach(archive -> archive.move().run());
-        for (String table : keyless) {
-            String warning = table
-                    + " has no key, and keeps rows that equal no old record: a row that was changed there arrives a second time, and millrace verify finds it";
-            target.read(table, left -> warnings.add(warning));
+        keyless.stream()
+                .filter(target::hasUnretiredRows)
+                .forEach(
+                        table -> warnings.add(
+                                table
+                                        + " has no key, and keeps rows that equal no old record: a row that was changed there arrives a second time, and millrace verify finds it"));
+    }
+
+    private void remove(String topic, Map<TopicPartition, Long> committed, Progress progress)
+            throws InterruptedException {
+        SinkRecord sample = target.ownsTables() ? sample(topic) : null;
+        if (sample != null) {
+            tables.put(target.table(sample), true);
         }
+        Retirement list = target.retire(topic);
+        retirement = list;
+        if (list == null) {
+            warnings.add(name + " can't replace its rows at once, so its target lacks them until it has caught up");
+        }
+        for (TopicPartition partition : reader.partitions(topic)) {
+            remove(partition, committed.getOrDefault(partition, 0L), progress);
+        }
+        finish();
+        SinkTarget.Archive archive = archives.get(topic);
+        if (archive != null) {
+            archive.move().run();
+        }
+        if (list != null) {
+            if (archive != null) {
+                target.read(place(topic), list::add);
+            }
+            list.finish();
+        }
+    }
+
+    /** Returns whether the target still shows the old rows of one of these topics. */
+    boolean isReplacing(Collection<String> topics) {
+        return topics.stream().anyMatch(target::isReplacing);
     }
 
     private void remove(TopicPartition partition, long unreadFrom, Progress progress) throws InterruptedException {
@@ -172,7 +207,7 @@ public final class OldRows implements AutoCloseable {
         long end = Objects.requireNonNull(reader.ends(one).get(partition));
         for (long next = reader.starts(one).getOrDefault(partition, 0L); next < end; ) {
             progress.show(
-                    "removing the old rows of " + partition.topic() + " from " + name + ": " + 100 * next / end + "%");
+                    "finding the old rows of " + partition.topic() + " in " + name + ": " + 100 * next / end + "%");
             long[] stop = {end};
             int[] seen = {0};
             reader.read(partition, next, record -> {
@@ -206,8 +241,12 @@ public final class OldRows implements AutoCloseable {
         }
         TargetRow row = rowOf(record);
         if (row != null && mayGo(row)) {
-            repair = repair == null ? target.repair() : repair;
-            repair.remove(row);
+            if (retirement != null) {
+                retirement.add(row);
+            } else {
+                repair = repair == null ? target.repair() : repair;
+                repair.remove(row);
+            }
             if (row.effect() == TargetRow.Effect.ADDS) {
                 keyless.add(row.layout().table());
             }

@@ -334,7 +334,7 @@ public final class Rewind {
             }
         };
         line.accept("empty *", extent.topics());
-        line.accept("remove the old rows from the targets of *", sinks);
+        line.accept("replace the old rows in the targets of *", sinks);
         line.accept("read * again", read);
         line.accept("send all rows of * again", resent);
         line.accept("compute * from the beginning", jobs);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -78,7 +79,7 @@ public interface SinkTarget extends AutoCloseable {
                 : null;
     }
 
-    /** A new table that can take all rows of another. After a kill in its {@code move}, they may be in both. */
+    /** A new table that can take all rows of another. After a kill in its {@code move}, they may be in both. A target that {@linkplain #retire retires} rows only copies them. */
     record Archive(String name, Runnable move) {}
 
     /** Offers an archive for a table that the sink has made for a topic, and that no other sink writes. */
@@ -93,6 +94,26 @@ public interface SinkTarget extends AutoCloseable {
 
     /** Stores a checksum of the settings that select the rows of these topics, if the sink has {@link FormerRows#SETTING}. */
     default void noteInput(Set<String> topicIds, long checksum) {}
+
+    /**
+     * Begins the list of an ending topic's rows; null if the sink can't replace them later, so that they are removed now. The sink's tasks are
+     * stopped, and will begin the next topic of that name.
+     */
+    default @Nullable Retirement retire(String topic) {
+        return null;
+    }
+
+    /** Returns whether a topic has retired rows that the sink has not replaced yet. */
+    default boolean isReplacing(String topic) {
+        return false;
+    }
+
+    /** Returns whether a table has rows that are not retired. */
+    default boolean hasUnretiredRows(String table) {
+        var found = new AtomicBoolean();
+        read(table, row -> found.set(true));
+        return found.get();
+    }
 
     /** Begins to change the target. The sink's tasks are stopped, and must be able to continue from their offsets afterwards. */
     TargetRepair repair();

@@ -328,7 +328,8 @@ public final class Database implements AutoCloseable {
         start(definitions.writeLock(), handle -> runLong(handle, work)).await();
     }
 
-    private void runLong(Handle handle, HandleConsumer<SQLException> work) throws SQLException {
+    /** Runs work whose silence is no outage, within a transaction. */
+    public void runLong(Handle handle, HandleConsumer<SQLException> work) throws SQLException {
         Connection open = handle.getConnection();
         int timeoutMs = networkTimeoutMs(open);
         contact.onLongWork(this);

@@ -99,6 +99,11 @@ public final class DuckDbDialect implements Dialect {
     }
 
     @Override
+    public boolean altersInTransactions() {
+        return true;
+    }
+
+    @Override
     public SqlTypes types() {
         return DuckDbTypes.INSTANCE;
     }

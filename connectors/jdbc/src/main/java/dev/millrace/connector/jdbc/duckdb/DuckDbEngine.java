@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.duckdb;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
@@ -138,8 +139,7 @@ final class DuckDbEngine extends Engine {
 
     /** Returns statements that make a table again with other words for a column; empty unless an index or key forbids ALTER TABLE. */
     private Optional<String> rebuild(Handle handle, TableName table, String column, String from, String to) {
-        String query = "SELECT sql FROM (FROM duckdb_tables() UNION ALL BY NAME FROM duckdb_indexes())" + OF_TABLE;
-        List<String> made = texts(handle, query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table());
+        List<String> made = script(handle, table);
         if (made.size() < 2 && !primaryKey(handle, table).contains(column)) {
             return Optional.empty();
         }
@@ -152,5 +152,15 @@ final class DuckDbEngine extends Engine {
         return Optional.of("""
                 CREATE TEMP TABLE millrace_rows AS FROM %1$s; DROP TABLE %1$s; CREATE TABLE %1$s (%2$s); %3$s
                 INSERT INTO %1$s FROM millrace_rows; DROP TABLE millrace_rows""".formatted(dialect.quote(table), items, String.join(" ", made.subList(1, made.size()))));
+    }
+
+    private static List<String> script(Handle handle, TableName table) {
+        String query = "SELECT sql FROM (FROM duckdb_tables() UNION ALL BY NAME FROM duckdb_indexes())" + OF_TABLE;
+        return texts(handle, query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table());
+    }
+
+    @Override
+    public void refill(Handle handle, List<Refill> refills) {
+        refills.forEach(refill -> recreate(handle, refill, table -> script(handle, table)));
     }
 }

@@ -2,9 +2,11 @@ package dev.millrace.connector.jdbc.h2;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
@@ -179,5 +181,28 @@ final class H2Engine extends Engine {
     @Override
     public boolean takesJsonDefaults() {
         return false;
+    }
+
+    /** Each statement commits, so the other sessions are paused meanwhile. Only an administrator may do that. */
+    @Override
+    public void refill(Handle handle, List<Refill> refills) throws SQLException {
+        boolean isAdmin = !value(
+                        handle,
+                        "SELECT 1 FROM INFORMATION_SCHEMA.USERS WHERE IS_ADMIN AND UPPER(USER_NAME) = UPPER(CURRENT_USER)")
+                .isEmpty();
+        if (isAdmin) {
+            execute(handle, "SET EXCLUSIVE 1");
+        } else {
+            Code.INCOMPLETE_TARGET.warn(
+                    "A table is empty for a moment while its columns change, since the sink's user is no administrator of H2.");
+        }
+        try {
+            super.refill(handle, refills);
+            execute(handle, "COMMIT");
+        } finally {
+            if (isAdmin) {
+                execute(handle, "SET EXCLUSIVE 0");
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.mysql;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,6 +60,12 @@ final class MySqlEngine extends Engine {
 
     /** The column for decimals without a scale. Its zeros are no part of their values. */
     private static final String ANY_SCALE = "DECIMAL(65,30)";
+
+    private static final String ATTACHMENTS = """
+            SELECT 1 FROM (SELECT event_object_schema s, event_object_table t FROM information_schema.triggers
+              UNION SELECT constraint_schema, table_name FROM information_schema.referential_constraints
+              UNION SELECT unique_constraint_schema, referenced_table_name FROM information_schema.referential_constraints) a
+            WHERE s = ? AND t = ?""";
 
     private static final int INDEXED_CHARACTERS_MAX = 768;
     private static final int USUAL_CHARACTERS = 255;
@@ -393,6 +401,57 @@ final class MySqlEngine extends Engine {
         if (trims) {
             trimZeros(handle, table, column, type);
         }
+    }
+
+    /**
+     * Fills an altered copy, which has the table's indexes, and swaps their names at once. Triggers and foreign keys would stay with the old table.
+     * With those, the copy only proves that the change works, which is then made in place while readers wait.
+     */
+    @Override
+    public void refill(Handle handle, List<Refill> refills) {
+        for (Refill refill : refills) {
+            TableName name = refill.table();
+            TableName copy = TableName.in(name.schema(), refill.shadow().table() + "_copy");
+            String old =
+                    dialect.quote(TableName.in(name.schema(), refill.shadow().table() + "_old"));
+            String table = dialect.quote(name);
+            String cleanUp = "DROP TABLE IF EXISTS " + dialect.quote(copy) + ", " + old;
+            execute(handle, cleanUp);
+            execute(handle, "CREATE TABLE " + dialect.quote(copy) + " LIKE " + table);
+            alterAndFill(handle, refill, copy);
+            if (texts(handle, ATTACHMENTS, name.schema(), name.table()).isEmpty()) {
+                execute(handle, "RENAME TABLE %s TO %s, %s TO %1$s".formatted(table, old, dialect.quote(copy)));
+            } else {
+                execute(handle, "LOCK TABLES " + table + " WRITE, " + dialect.quote(refill.shadow()) + " READ");
+                try {
+                    alterAndFill(handle, refill, name);
+                } finally {
+                    execute(handle, "UNLOCK TABLES");
+                }
+            }
+            execute(handle, cleanUp);
+        }
+    }
+
+    private void alterAndFill(Handle handle, Refill refill, TableName table) {
+        var changes = new StringJoiner(", ", "ALTER TABLE " + dialect.quote(table) + " ", "");
+        refill.keyIndexes().forEach(index -> changes.add("DROP INDEX " + dialect.quote(index)));
+        refill.dropped().forEach(column -> changes.add("DROP COLUMN " + dialect.quote(column)));
+        String place = " FIRST";
+        for (String column : refill.names()) {
+            TableName model = refill.adds(column) || refill.made().contains(column) ? refill.shadow() : table;
+            changes.add((refill.adds(column) ? "ADD " : "MODIFY ") + shown(handle, model, column) + place);
+            place = " AFTER " + dialect.quote(column);
+        }
+        if (refill.changesKey() && !refill.oldKey().isEmpty()) {
+            changes.add("DROP PRIMARY KEY");
+        }
+        if (refill.changesKey() && !refill.key().isEmpty()) {
+            changes.add("ADD PRIMARY KEY (" + dialect.list(refill.key()) + ")");
+        }
+        execute(handle, "DELETE FROM " + dialect.quote(table));
+        execute(handle, changes.toString());
+        execute(handle, refill.copy(dialect, table, ""));
     }
 
     /** ALTER TABLE commits by itself, so the decimals may still have all 30 places. */

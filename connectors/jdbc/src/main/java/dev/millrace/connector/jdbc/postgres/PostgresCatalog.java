@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.ColumnDefinition.UserType;
@@ -309,15 +308,6 @@ abstract class PostgresCatalog extends Engine {
         return value(handle, "SELECT to_regclass(?)::oid", dialect.quote(table));
     }
 
-    /** Without the table's policies, its grants would show more rows than before. */
-    @Override
-    public List<String> grants(Handle handle, TableName table) {
-        return texts(handle, """
-                SELECT format('GRANT %s ON %s TO %s%s', privilege_type, c.oid::regclass,
-                  CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
-                FROM pg_class c, aclexplode(relacl) WHERE c.oid = to_regclass(?) AND grantee <> relowner AND NOT relrowsecurity""", dialect.quote(table));
-    }
-
     @Override
     public Optional<String> lackedRightToCreate(Handle handle, TableName table) {
         return handle.select("""
@@ -337,14 +327,5 @@ abstract class PostgresCatalog extends Engine {
                 .mapTo(String.class)
                 .findFirst()
                 .orElse(type);
-    }
-
-    @Override
-    public List<String> viewsOn(Handle handle, TableName table, TableColumn column) {
-        return texts(handle, """
-                SELECT DISTINCT ev_class::regclass::text FROM pg_rewrite r
-                JOIN pg_depend ON classid = 'pg_rewrite'::regclass AND objid = r.oid AND refclassid = 'pg_class'::regclass
-                JOIN pg_attribute ON attrelid = refobjid AND attnum = refobjsubid
-                WHERE rulename = '_RETURN' AND attrelid = to_regclass(?) AND attname = ? ORDER BY 1""", dialect.quote(table), column.name());
     }
 }

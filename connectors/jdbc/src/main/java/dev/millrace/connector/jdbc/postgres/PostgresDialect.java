@@ -211,7 +211,7 @@ public final class PostgresDialect implements Dialect {
      * Returns the first line without values. Details follow in others; in data exceptions (class 22) a value stands in
      * quotes, which depend on the server's language.
      */
-    private static String message(SQLException failure) {
+    static String message(SQLException failure) {
         String message = String.valueOf(failure.getMessage()).replaceFirst("^[A-Z]+: ", "");
         if (FailureKind.state(failure).startsWith("22")) {
             message = message.replaceFirst("(?s):? *[\"«»„“”].*[\"«»„“”]", "");

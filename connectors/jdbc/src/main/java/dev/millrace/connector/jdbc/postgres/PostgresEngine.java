@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres;
 
+import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
@@ -11,6 +12,7 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.ColumnDefinition.UserType;
 import dev.millrace.rows.table.Sequence;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -199,7 +201,10 @@ final class PostgresEngine extends PostgresCatalog {
                         .mapTo(String.class)
                         .findFirst();
         flag.ifPresent(old -> execute(handle, alter + " DROP DEFAULT"));
+        var views = new DependentViews(handle);
+        views.drop(dialect.quote(table), column.name());
         execute(handle, alter + " TYPE " + type + using);
+        views.restore();
         flag.ifPresent(old -> execute(handle, alter + " SET DEFAULT (" + old + ")::integer"));
         if (type.equalsIgnoreCase("bigint")) { // A serial column's sequence has a type of its own.
             handle.select("SELECT pg_get_serial_sequence(?, ?)", dialect.quote(table), column.name())
@@ -207,6 +212,11 @@ final class PostgresEngine extends PostgresCatalog {
                     .findOne()
                     .ifPresent(sequence -> execute(handle, "ALTER SEQUENCE " + sequence + " AS bigint"));
         }
+    }
+
+    @Override
+    public void refill(Handle handle, List<Refill> refills) throws SQLException {
+        new FrozenRefill(this, handle).run(refills);
     }
 
     @Override

@@ -9,8 +9,6 @@ import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.row.Target;
-import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.connect.verify.TargetRepair;
@@ -25,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -127,8 +126,7 @@ final class JdbcRepair implements TargetRepair {
         var cascades = CascadingKeys.to(target.table(), database);
         Target scanned = cascades.widen(target);
         try (var scan = new TableScan(database, scanned, expected.tables(), true)) {
-            Target finder = finder(target, scan.locator());
-            int from = scan.locator().isEmpty() ? 0 : scanned.columns().size();
+            Function<@Nullable Object[], SinkRow> delete = scan.deletes(target, isByKey(target.keys()));
             for (var page = scan.next();
                     !page.isEmpty() && !wanted.isEmpty() && count < DELETES_PER_SCAN;
                     page = scan.next()) {
@@ -147,9 +145,9 @@ final class JdbcRepair implements TargetRepair {
                         refuse(() -> "deleting a row of table " + target.table() + " would change the rows of "
                                 + child.get() + " that refer to it: delete those first");
                     } else if (isEqual) {
-                        found.add(delete(finder, values, from));
+                        found.add(delete.apply(values));
                     } else {
-                        sameKeys.add(Map.entry(wanted.keyOf(row), delete(finder, values, from)));
+                        sameKeys.add(Map.entry(wanted.keyOf(row), delete.apply(values)));
                     }
                 }
                 count = found.size() + sameKeys.size();
@@ -162,39 +160,6 @@ final class JdbcRepair implements TargetRepair {
         }
         write(found, true);
         return count < DELETES_PER_SCAN;
-    }
-
-    private SinkRow delete(Target finder, @Nullable Object[] row, int from) {
-        @Nullable
-        Object[] values = Arrays.copyOfRange(row, from, from + finder.columns().size());
-        for (int i = 0; i < values.length; i++) {
-            if (values[i] instanceof String text) {
-                values[i] =
-                        config.dialect().types().ofText(finder.columns().get(i).type(), text);
-            }
-        }
-        return new SinkRow(SinkRow.Action.DELETE, finder, values, null);
-    }
-
-    /** Returns the columns by which a row is deleted. */
-    private Target finder(Target target, List<String> locator) {
-        if (locator.isEmpty()) {
-            return isByKey(target.keys())
-                    ? new Target(
-                            target.definition(),
-                            target.keyColumns(),
-                            target.keys(),
-                            target.definition().primaryKey().isEmpty(),
-                            false)
-                    : new Target(target.definition(), target.columns(), 0);
-        }
-        var type = new ColumnType(ColumnType.Kind.OTHER, "", 0, 0, null);
-        return new Target(
-                target.definition(),
-                locator.stream()
-                        .map(name -> new TableColumn(name, type, false, false, true, false, false))
-                        .toList(),
-                locator.size());
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.connect.verify.Retirement;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
@@ -151,20 +152,46 @@ public final class JdbcTarget implements SinkTarget {
                 return Optional.empty();
             }
             return own.archiveOf(target.table(), topic)
-                    .map(old -> new Archive(old.toString(), () -> move(target.table(), old)));
+                    .map(old -> new Archive(old.toString(), () -> copy(target.table(), old)));
         });
     }
 
     /** A renamed table would take its views and grants along. */
-    private void move(TableName from, TableName to) {
-        String rows = " FROM " + config.dialect().quote(from);
+    private void copy(TableName from, TableName to) {
+        String sql = "CREATE TABLE " + config.dialect().quote(to) + " AS SELECT * FROM "
+                + config.dialect().quote(from);
         call(open -> {
-            open.database().defineAll(handle -> {
-                Engine.execute(handle, "CREATE TABLE " + config.dialect().quote(to) + " AS SELECT *" + rows);
-                Engine.execute(handle, "DELETE" + rows);
-            });
+            open.database().defineAll(handle -> Engine.execute(handle, sql));
             return true;
         });
+    }
+
+    @Override
+    public @Nullable Retirement retire(String topic) {
+        return call(open -> {
+                    if (config.exactlyOnce()) {
+                        new SinkOffsets(open.database(), config).createTable();
+                    }
+                    TargetCheck.described(config, open.database()).shadows().settle(table -> true);
+                    return TargetCheck.retired(config, open.database()).map(rows -> rows.begin(topic, open.rows()));
+                })
+                .orElse(null);
+    }
+
+    @Override
+    public boolean isReplacing(String topic) {
+        return call(open -> TargetCheck.retired(config, open.database())
+                .filter(rows -> rows.read().containsKey(topic))
+                .isPresent());
+    }
+
+    @Override
+    public boolean hasUnretiredRows(String table) {
+        Target target = call(Connected::rows).target(table);
+        return target != null
+                && call(open -> TargetCheck.retired(config, open.database())
+                                .map(rows -> rows.hasOthers(target.definition())))
+                        .orElseGet(() -> SinkTarget.super.hasUnretiredRows(table));
     }
 
     @Override

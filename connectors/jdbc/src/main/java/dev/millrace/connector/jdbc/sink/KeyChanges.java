@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ColumnText;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ final class KeyChanges {
 
     private final Dialect dialect;
     private final Progress progress;
+    private final ShadowTables shadows;
     private final Map<KeyLogs.Origin, List<SinkRow>> rows = new HashMap<>();
 
     // Most rows have the origin of the one before.
@@ -27,9 +29,10 @@ final class KeyChanges {
     private @Nullable TopicPartition lastPartition;
     private @Nullable Target lastTarget;
 
-    KeyChanges(Dialect dialect, Progress progress) {
+    KeyChanges(Dialect dialect, Progress progress, ShadowTables shadows) {
         this.dialect = dialect;
         this.progress = progress;
+        this.shadows = shadows;
     }
 
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
@@ -44,7 +47,7 @@ final class KeyChanges {
                     partition.topic(),
                     partition.partition(),
                     Objects.requireNonNullElse(progress.topicId(partition), ""),
-                    target.table().parts(),
+                    shadows.destination(target.table()).parts(),
                     target.identity());
             lastRows = rows.computeIfAbsent(origin, absent -> new ArrayList<>());
             lastPartition = partition;

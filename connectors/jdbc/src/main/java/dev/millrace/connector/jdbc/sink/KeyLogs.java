@@ -69,7 +69,7 @@ public final class KeyLogs {
     private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
 
     /** Fits MySQL's TEXT. */
-    private static final int CHANGES_PER_ROW = 4_096;
+    static final int CHANGES_PER_ROW = 4_096;
 
     /** A small log is compacted at 200 rows. A long one costs more to rewrite, so it gets one more row for each 200 changes. */
     private static final int ROWS_PER_COMPACTION = 200;
@@ -205,14 +205,14 @@ public final class KeyLogs {
     }
 
     /** Returns as many changes as fit into one row. */
-    private static String encode(long[] changes, int from) {
+    static String encode(long[] changes, int from) {
         int count = Math.min(CHANGES_PER_ROW, changes.length - from);
         ByteBuffer bytes = ByteBuffer.allocate(count * Long.BYTES);
         bytes.asLongBuffer().put(changes, from, count);
         return Base64.getEncoder().encodeToString(bytes.array());
     }
 
-    private static LongStream decode(String text) {
+    static LongStream decode(String text) {
         var changes = ByteBuffer.wrap(Base64.getDecoder().decode(text)).asLongBuffer();
         return IntStream.range(0, changes.limit()).mapToLong(changes::get);
     }

@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.problem.Code;
@@ -95,7 +96,7 @@ final class Partitions {
             if (logs == null) {
                 return this::store;
             }
-            var keys = new KeyChanges(dialect, progress);
+            var keys = new KeyChanges(dialect, progress, shadows);
             rows.accept(keys);
             return handle -> {
                 store(handle);
@@ -121,6 +122,7 @@ final class Partitions {
     private final @Nullable Restarts restarts;
     private final @Nullable KeyLogs keyLogs;
     private final Dialect dialect;
+    private final ShadowTables shadows;
     private final Progress progress;
     private final WaitingRows waiting;
     private final RowRules rules;
@@ -141,6 +143,7 @@ final class Partitions {
         this.keyLogs = offsets == null ? null : offsets.keyLogs();
         this.restarts = offsets == null ? null : new Restarts(config, offsets, keyLogs, progress, tables::isEmpty);
         this.dialect = config.dialect();
+        this.shadows = tables.described().shadows();
         this.waiting = waiting;
         this.rules = config.rowRules();
         this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
@@ -202,6 +205,11 @@ final class Partitions {
                     && mark.keyless() != null
                     && mark.keyless().count() > 0;
         });
+    }
+
+    @Nullable
+    RetiredRows retiredRows() {
+        return offsets == null ? null : offsets.retiredRows();
     }
 
     void close(TopicPartition partition) {

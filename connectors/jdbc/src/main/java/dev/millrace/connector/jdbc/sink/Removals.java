@@ -42,6 +42,10 @@ final class Removals {
 
     /** Returns a row without its other values. */
     TargetRow keyOf(TargetRow row) {
+        return project(row, key);
+    }
+
+    static TargetRow project(TargetRow row, List<String> key) {
         @Nullable String[] values = new String[key.size()];
         for (int i = 0; i < values.length; i++) {
             int index = row.layout().columns().indexOf(key.get(i));

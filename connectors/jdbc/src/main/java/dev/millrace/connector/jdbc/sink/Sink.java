@@ -173,6 +173,7 @@ public final class Sink implements TableWriter {
         database.attempt(FAILED, () -> {
             if (offsets != null) {
                 described.renewIds();
+                worker.replace(writer.replacement().reload());
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
             stored.putAll(partitions.open(assigned, topicIds, worker::exists));
@@ -226,7 +227,7 @@ public final class Sink implements TableWriter {
             steps.rollBack();
         }
         isStepDue = step != null || (isStepDue && batch.isEmpty());
-        if (step == null && !checks && behind.offer(batch)) {
+        if (step == null && !checks && !writer.replacement().isActive() && behind.offer(batch)) {
             waiting.noteActivity();
             context.timeout(LOAD_PAUSE_MS);
             return;
@@ -234,8 +235,9 @@ public final class Sink implements TableWriter {
         try {
             behind.finish(this::writeNow);
             if (step == null) {
+                steps.forgetLastStep();
                 writeNow(batch);
-            } else if (steps.write(step, batch)) {
+            } else if (steps.write(step, batch, TableSinkContext.of(context).completed())) {
                 isStepDue = false;
                 waiting.noteActivity();
             } else {

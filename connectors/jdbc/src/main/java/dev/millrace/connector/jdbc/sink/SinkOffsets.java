@@ -217,6 +217,12 @@ final class SinkOffsets {
         return store != null && config.deletesFormerRows() ? new KeyLogs(database, store, connector) : null;
     }
 
+    @Nullable
+    RetiredRows retiredRows() {
+        TableNotes.Store store = notesStore();
+        return store == null ? null : new RetiredRows(database, store, connector);
+    }
+
     private String target(String topic) {
         return config.rowRules().tables().spelling(topic);
     }

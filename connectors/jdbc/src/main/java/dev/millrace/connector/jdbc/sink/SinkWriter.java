@@ -81,6 +81,7 @@ final class SinkWriter {
     private final BadRecords badRecords;
     private final NetChanges net;
     private final RekeyedTables rekeyed;
+    private final Replacement replacement;
     private final WaitingRetries retries;
 
     private boolean tablesChecked;
@@ -104,6 +105,7 @@ final class SinkWriter {
         this.partitions = partitions;
         this.waiting = waiting;
         this.badRecords = badRecords;
+        this.replacement = new Replacement(database, partitions.retiredRows(), tables, rows, config.batchSize());
         this.rekeyed = new RekeyedTables(tables);
         this.net = new NetChanges(new ForeignKeys(database));
         this.retries = new WaitingRetries(this, database, rows, transactions, partitions, badRecords);
@@ -150,7 +152,7 @@ final class SinkWriter {
         rows.expect(records);
         try {
             for (SinkRecord record : records) {
-                if (rekeyed.absorbs(record) || rows.deletesNothing(record)) {
+                if (replacement.absorbs(record, false) || rekeyed.absorbs(record) || rows.deletesNothing(record)) {
                     return null;
                 }
                 made.add(make(record, false));
@@ -196,7 +198,7 @@ final class SinkWriter {
         rows.expect(records);
         for (SinkRecord record : records) {
             try {
-                items.add(item(record, true));
+                items.add(itemOfStep(record));
             } catch (RowException e) {
                 checkTables();
                 growFor(record);
@@ -239,6 +241,10 @@ final class SinkWriter {
         } catch (SinkOffsets.MovedException e) {
             partitions.reload();
         }
+    }
+
+    Replacement replacement() {
+        return replacement;
     }
 
     void onOpened() {
@@ -344,7 +350,20 @@ final class SinkWriter {
         return false;
     }
 
+    private Item itemOfStep(SinkRecord record) throws RowException {
+        try {
+            return item(record, true);
+        } catch (AlterationException e) {
+            boolean staysWhole = replacement.follow(e, record);
+            forget();
+            throw new StepWriter.GivenUpException("a table must be altered", !staysWhole);
+        }
+    }
+
     private Item item(SinkRecord record, boolean isOfStep) throws RowException {
+        if (replacement.absorbs(record, isOfStep)) {
+            return new Item(record, null);
+        }
         if (TableDescription.isAllOf(record)) {
             rows.define(record);
             return new Item(record, null);

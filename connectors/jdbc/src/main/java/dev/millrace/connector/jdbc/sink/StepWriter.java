@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
-import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.end.Trait;
@@ -55,6 +54,7 @@ final class StepWriter {
     private static final long PARENTS_MS_MAX = 3_000;
 
     private final Parts parts;
+    private final Replacement replacement;
     private final JdbcSinkConfig config;
     private final Sink.Host host;
     private final int rowsMax;
@@ -72,6 +72,7 @@ final class StepWriter {
 
     StepWriter(Parts parts, JdbcSinkConfig config, Sink.Host host) {
         this.parts = parts;
+        this.replacement = parts.writer.replacement();
         this.config = config;
         this.host = host;
         this.rowsMax = config.gatheredRowsMax();
@@ -82,9 +83,13 @@ final class StepWriter {
     }
 
     /** Takes a batch, and returns whether its step is committed. After an exception, the step is rolled back. */
-    boolean write(SinkStep given, List<SinkRecord> batch) {
+    boolean write(SinkStep given, List<SinkRecord> batch, Set<String> completed) {
         if (!given.equals(step)) {
             rollBack();
+            if (given.restarts() == 0) {
+                forgetLastStep();
+            }
+            replacement.onAttempt(completed);
             step = given;
             ordered = given.restarts() == 0 ? null : new OrderedStep(given, this, parts, config);
             parts.transactions.setNetted(ordered != null);
@@ -98,8 +103,15 @@ final class StepWriter {
         }
     }
 
+    /** Discards the preparations for a step that was not committed. */
+    void forgetLastStep() {
+        if (replacement.isActive()) {
+            replacement.reload();
+        }
+    }
+
     private void recover(SinkStep failed, RuntimeException cause) {
-        boolean splits = cause instanceof AlterationException || (cause instanceof GivenUpException e && e.splits);
+        boolean splits = cause instanceof GivenUpException e && e.splits;
         if (cause instanceof SinkOffsets.MovedException) {
             parts.partitions.reload();
         } else if (cause instanceof SinkWriter.TablesChangedException
@@ -191,7 +203,7 @@ final class StepWriter {
         running.run();
         Partitions.Move move = move(items);
         HandleConsumer<SQLException> offsets = SinkWriter.store(move, items);
-        BooleanSupplier isTaken = isLast && transaction == null
+        BooleanSupplier isTaken = isLast && transaction == null && !replacement.isActive()
                 ? () -> items.isEmpty()
                         || parts.transactions.write(offsets, rows, parts.net.hasDeferrableKeys()) == null
                 : parts.transactions.start(offsets, rows, work -> transaction().start(work, false));
@@ -225,6 +237,7 @@ final class StepWriter {
                 transaction.start(handle -> handle.execute(deferral), false).await();
             }
         }
+        replacement.deleteDue(transaction, false);
         return transaction;
     }
 
@@ -240,6 +253,9 @@ final class StepWriter {
 
     private void commit() {
         running.run();
+        if (replacement.isActive()) {
+            replacement.beforeCommit(transaction());
+        }
         try {
             if (transaction != null) {
                 transaction.commit();
@@ -257,6 +273,9 @@ final class StepWriter {
         parentsDueMs = null;
         parts.badRecords.endStep();
         end(true);
+        if (replacement.isActive()) {
+            replacement.afterCommit();
+        }
     }
 
     /** Returns the end of an attempt in which a key refuses a row that other topics or sinks may make valid. */

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ColumnText;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -13,9 +14,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,9 @@ final class TableScan implements AutoCloseable {
     private final String query;
     private final Connection connection;
 
+    /** Whether it uses the connection of the deletes, whose transaction would lock another one out. */
+    private final boolean sharesConnection;
+
     /** Where a reader keeps the sink from committing, each page has its own query. */
     private final boolean hasPages;
 
@@ -45,7 +51,7 @@ final class TableScan implements AutoCloseable {
 
     /**
      * @param others the sink's tables, whose rows are not those of their parent in PostgreSQL
-     * @param locates whether the values of the {@link #locator} are wanted
+     * @param locates whether {@link #deletes} are wanted
      */
     TableScan(Database database, Target target, List<TableName> others, boolean locates) {
         this.database = database;
@@ -58,7 +64,9 @@ final class TableScan implements AutoCloseable {
                 .collect(Collectors.joining(", "));
         this.query = "SELECT " + (columns.isEmpty() ? "1" : columns) + (isParentOf(others) ? " FROM ONLY " : " FROM ")
                 + dialect.quote(target.table());
-        this.connection = database.call(handle -> database.config().open(Map.of()));
+        this.sharesConnection = locates && blocksWriters;
+        this.connection = database.call(handle ->
+                sharesConnection ? handle.getConnection() : database.config().open(Map.of()));
     }
 
     /** A table may be made without the hidden column, or have a column of its name. */
@@ -77,9 +85,43 @@ final class TableScan implements AutoCloseable {
                 && !Collections.disjoint(others, database.catalog().children().getOrDefault(target.table(), List.of()));
     }
 
-    /** Returns the hidden columns whose values follow those of each row. */
-    List<String> locator() {
-        return locator;
+    /** Returns the function that makes the delete of a row. The scanned columns begin with the written ones. */
+    Function<@Nullable Object[], SinkRow> deletes(Target written, boolean isByKey) {
+        Target finder = finder(written, isByKey);
+        int from = locator.isEmpty() ? 0 : target.columns().size();
+        return row -> delete(finder, row, from);
+    }
+
+    private SinkRow delete(Target finder, @Nullable Object[] row, int from) {
+        @Nullable
+        Object[] values = Arrays.copyOfRange(row, from, from + finder.columns().size());
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] instanceof String text) {
+                values[i] = dialect.types().ofText(finder.columns().get(i).type(), text);
+            }
+        }
+        return new SinkRow(SinkRow.Action.DELETE, finder, values, null);
+    }
+
+    /** Returns the columns by which a row is deleted. */
+    private Target finder(Target target, boolean isByKey) {
+        if (locator.isEmpty()) {
+            return isByKey
+                    ? new Target(
+                            target.definition(),
+                            target.keyColumns(),
+                            target.keys(),
+                            target.definition().primaryKey().isEmpty(),
+                            false)
+                    : new Target(target.definition(), target.columns(), 0);
+        }
+        var type = new ColumnType(ColumnType.Kind.OTHER, "", 0, 0, null);
+        return new Target(
+                target.definition(),
+                locator.stream()
+                        .map(name -> new TableColumn(name, type, false, false, true, false, false))
+                        .toList(),
+                locator.size());
     }
 
     /** Returns the first rows. Where each page has its own query, those of a small table are all read at once. */
@@ -136,8 +178,13 @@ final class TableScan implements AutoCloseable {
 
     private ResultSet open() throws SQLException {
         if (result == null) {
-            connection.setAutoCommit(!dialect.reading().needsTransaction(Connection.TRANSACTION_READ_COMMITTED));
+            if (!sharesConnection) {
+                connection.setAutoCommit(!dialect.reading().needsTransaction(Connection.TRANSACTION_READ_COMMITTED));
+            }
             Statement statement = connection.createStatement();
+            if (sharesConnection) {
+                statement.closeOnCompletion();
+            }
             statement.setFetchSize(pageRows);
             result = statement.executeQuery(hasPages ? query + afterLast + " ORDER BY " + locator.get(0) : query);
         }
@@ -164,6 +211,12 @@ final class TableScan implements AutoCloseable {
 
     @Override
     public void close() {
-        database.run(handle -> connection.close());
+        database.run(handle -> {
+            if (!sharesConnection) {
+                connection.close();
+            } else if (result != null) {
+                result.close();
+            }
+        });
     }
 }

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
@@ -47,7 +48,11 @@ public final class TargetCheck {
         if (config.validatesConnection()) {
             config.connection().check(true, database -> {
                 Mismatches mismatches = new Mismatches(database, config.rowRules(), tables(config, database));
-                described.forEach(table -> found.addAll(mismatches.of(table)));
+                Set<String> replaced = retired(config, database)
+                        .map(rows -> rows.read().keySet())
+                        .orElse(Set.of());
+                described.forEach(table -> found.addAll(
+                        mismatches.of(table, replaced.contains(table.record().originalTopic()))));
             });
         }
         return found;
@@ -61,6 +66,11 @@ public final class TargetCheck {
     static DescribedTables described(JdbcSinkConfig config, Database database) {
         SinkOffsets offsets = new SinkOffsets(database, config);
         return Sink.describedTables(config, database, config.exactlyOnce() && offsets.findTable() ? offsets : null);
+    }
+
+    static Optional<RetiredRows> retired(JdbcSinkConfig config, Database database) {
+        SinkOffsets offsets = new SinkOffsets(database, config);
+        return Optional.ofNullable(config.exactlyOnce() && offsets.findTable() ? offsets.retiredRows() : null);
     }
 
     private static void requireSchema(Connection connection) throws SQLException {

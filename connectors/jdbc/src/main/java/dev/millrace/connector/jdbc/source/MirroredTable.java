@@ -130,6 +130,15 @@ final class MirroredTable {
                 .toList();
     }
 
+    /** Returns whether a column has got another kind of type. A target can only change to that when it gets all rows at once. */
+    boolean retypesColumnOf(MirroredTable former) {
+        List<ResultColumn> before = former.records.planner().relation().columns();
+        return state == State.STALE
+                && records.planner().relation().columns().stream().anyMatch(column -> before.stream()
+                        .anyMatch(old -> old.name().equals(column.name())
+                                && old.type().kind() != column.type().kind()));
+    }
+
     String topic() {
         return records.factory().topic();
     }

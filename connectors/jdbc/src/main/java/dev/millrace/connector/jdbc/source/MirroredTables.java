@@ -116,8 +116,12 @@ final class MirroredTables {
                         || doubted.contains(table)
                         || !table.version.equals(version)
                         || !table.topic().equals(topic)) {
+                    MirroredTable former = table;
                     table = new MirroredTable(tableTopics.planner(source), source, definitions.of(source), version);
                     table.continueAt(out.offset(Mirror.tablePartition(topic)), stored.contains(topic), log);
+                    if (former != null && config.workerCompares && table.retypesColumnOf(former)) {
+                        table.state = MirroredTable.State.MUTED;
+                    }
                 }
                 described.put(name.name(), table);
             } catch (JdbiException e) {

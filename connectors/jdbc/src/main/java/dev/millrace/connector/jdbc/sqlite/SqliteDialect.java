@@ -102,6 +102,11 @@ public final class SqliteDialect implements Dialect {
     }
 
     @Override
+    public boolean altersInTransactions() {
+        return true;
+    }
+
+    @Override
     public SqlTypes types() {
         return SqliteTypes.INSTANCE;
     }

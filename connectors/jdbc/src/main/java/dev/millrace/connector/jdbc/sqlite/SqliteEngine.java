@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sqlite;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
@@ -338,5 +339,12 @@ final class SqliteEngine extends Engine {
                         + " FROM temp.millrace_rows");
         execute(handle, "DROP TABLE temp.millrace_rows");
         others.forEach(other -> execute(handle, other));
+    }
+
+    @Override
+    public void refill(Handle handle, List<Refill> refills) {
+        String query =
+                "SELECT sql FROM sqlite_master WHERE tbl_name = ? COLLATE NOCASE AND sql IS NOT NULL ORDER BY type <> 'table'";
+        refills.forEach(refill -> recreate(handle, refill, table -> texts(handle, query, table.table())));
     }
 }

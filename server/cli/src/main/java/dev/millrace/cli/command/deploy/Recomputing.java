@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.apache.commons.cli.Option;
 
 /**
- * A rollout with {@code --recompute}. The deployed configs tell the old rows, so these go before the rollout, during which the parts stay
+ * A rollout with {@code --recompute}. The deployed configs tell the old rows, so these are retired before the rollout, during which the parts stay
  * stopped.
  *
  * @param whole the name that stands for all of its jobs
@@ -82,7 +82,7 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
         ApplyReport applied = rollout.send(false);
         if (applied.failed()) {
             String error =
-                    "the old results are cleared, and their parts stopped: repeat this command, or use millrace recompute "
+                    "the jobs have lost their state, and their parts are stopped: repeat this command, or use millrace recompute "
                             + name + " for the deployed code";
             return RolloutResult.of(applied.with(Diagnostic.error("", "", error)), false, declared, watch);
         }

@@ -44,7 +44,7 @@ public final class BulkStatements implements BulkWriter {
     }
 
     /** Users may have removed the driver from the plugin. */
-    private static boolean hasDriver(Connection connection) throws SQLException {
+    public static boolean hasDriver(Connection connection) throws SQLException {
         try {
             return connection.isWrapperFor(Class.forName("org.postgresql.PGConnection"));
         } catch (ClassNotFoundException e) {

@@ -82,7 +82,8 @@ public final class Mismatches {
         this.shapes = new Shapes(rules, tables);
     }
 
-    public List<Problem> of(Table source) {
+    /** @param isReplaced whether its topic begins again, and replaces the rows of its table */
+    public List<Problem> of(Table source, boolean isReplaced) {
         SinkRecord described = source.record();
         found.clear();
         try {
@@ -95,7 +96,7 @@ public final class Mismatches {
                         .ifPresent(right -> refuse("table " + shape.table()
                                 + " can't be created by this user; create it, or GRANT " + right));
             } else if (!tables.isCleared(table.name(), described)
-                    && (!source.isMirrored() || !tables.followsMirror(table.name(), described))) {
+                    && (!(source.isMirrored() || isReplaced) || !tables.follows(table.name(), described))) {
                 compare(shape, table);
             }
         } catch (RowException | ConnectException e) {

@@ -35,7 +35,7 @@ public final class RekeyedTables {
         String change = HeaderText.of(record, Mirror.REKEYED);
         if (change != null && !done.contains(change)) {
             TableName name = tables.of(record);
-            throw new AlterationException(() -> {
+            throw new AlterationException(false, () -> {
                 clear(name, record);
                 done.add(change);
             });

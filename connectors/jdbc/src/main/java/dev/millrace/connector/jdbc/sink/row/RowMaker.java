@@ -1,10 +1,12 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sink.table.ColumnGrowth;
 import dev.millrace.connector.jdbc.sink.table.Provenance;
+import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -198,6 +200,17 @@ public final class RowMaker {
                 record.timestamp());
     }
 
+    /** Prepares the table of a row without converting it. */
+    public void prepare(SinkRecord record) {
+        try {
+            if (record.value() != null) {
+                mappings.of(ids.replace(record));
+            }
+        } catch (RowException e) {
+            LOG.debug("a bad record prepares no table: error={}", e.getMessage());
+        }
+    }
+
     /** Forgets the known tables, which may have changed. */
     public void forget() {
 
@@ -355,7 +368,7 @@ public final class RowMaker {
 
     private Mapping firstMapping(SinkRecord record) throws RowException {
         lacksTable.clear();
-        tables.renewIfOutdated(record, shapes);
+        renewIfOutdated(record);
         define(record);
         Mapping mapping = mapping(shapes.of(record), record.value() == null);
         TableName before = tablesOfTopics.put(record.topic(), mapping.target().table());
@@ -363,6 +376,32 @@ public final class RowMaker {
             mappings.clear();
         }
         return mapping;
+    }
+
+    /** Fits a table that the sink has made, and that is empty, to a topic's first row. */
+    private void renewIfOutdated(SinkRecord record) throws RowException {
+        ShadowTables shadows = tables.described().shadows();
+        Catalog.Table table = tables.takeCleared(record);
+        if (table != null && !tables.fits(record, table, shapes) && shadows.begin(table.name(), null)) {
+            try {
+                tables.target(shapes.of(record));
+                shadows.accept(table.name());
+            } finally {
+                shadows.settle(table.name()::equals);
+                tables.forget();
+            }
+        }
+    }
+
+    /** Returns whether a table is like the one that would be created for a row or a description. */
+    public boolean fits(SinkRecord record, Catalog.Table table) throws RowException {
+        try {
+            TableDescription definition = record.value() == null ? TableDescription.of(record) : null;
+            return tables.fits(
+                    ids.replace(definition == null ? record : withSchemas(record, definition)), table, shapes);
+        } catch (ValueException e) {
+            throw new RowException("the record " + e.reason());
+        }
     }
 
     /** Leaves out the columns that the database computes. */

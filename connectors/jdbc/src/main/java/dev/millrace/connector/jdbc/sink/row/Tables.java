@@ -111,7 +111,7 @@ public final class Tables {
     }
 
     /** Returns whether a sink has made a column, and no other sink may fill it. */
-    boolean isOwn(TableName table, TableColumn column) {
+    public boolean isOwn(TableName table, TableColumn column) {
         return mayGrow(table, column) && !described.growth().isShared(table);
     }
 
@@ -124,8 +124,8 @@ public final class Tables {
         return rules.creates() && described.separatesKeys();
     }
 
-    /** Returns whether a table would follow any change of a mirror's columns and key. */
-    boolean followsMirror(TableName table, SinkRecord record) {
+    /** Returns whether a table would follow any change of the columns and key of a record's topic. */
+    public boolean follows(TableName table, SinkRecord record) {
         return separatesKeys() && described.isMadeFor(table, record.originalTopic());
     }
 
@@ -134,33 +134,25 @@ public final class Tables {
         return separatesKeys() && described.isCleared(table, record.originalTopic());
     }
 
-    /** Fits the cleared table to a topic's first record. Other types alone leave it in place, with the user's indexes, grants and views. */
-    void renewIfOutdated(SinkRecord record, Shapes shapes) throws RowException {
-        if (record.value() == null || record.valueSchema() == null || record.value() instanceof Map) {
-            return;
+    /** Returns the cleared table of a topic's first row; null for any other table or record. */
+    Catalog.@Nullable Table takeCleared(SinkRecord record) throws RowException {
+        Catalog.Table table = record.value() == null ? null : find(of(record));
+        return table != null && used.add(table.name()) && isCleared(table.name(), record) ? table : null;
+    }
+
+    /** Returns whether a table is like the one that would be created for a row. */
+    boolean fits(SinkRecord record, Catalog.Table table, Shapes shapes) throws RowException {
+        if (record.valueSchema() == null || record.value() instanceof Map) {
+            return true;
         }
-        TableName wanted = of(record);
-        Catalog.Table table = find(wanted);
-        if (table == null || !used.add(table.name()) || !isCleared(table.name(), record)) {
-            return;
-        }
-        Shape fresh;
-        hidden = wanted;
+        hidden = of(record);
         try {
-            fresh = shapes.of(record);
+            Shape fresh = shapes.of(record);
+            return !TableComparison.of(table, fresh, column -> mayGrow(table.name(), column))
+                            .differs(provenance(record), dialect.types())
+                    && !new KeyIndexes(database).hasOther(table, fresh.groups());
         } finally {
             hidden = null;
-        }
-        var indexes = new KeyIndexes(database);
-        var cleared = ClearedTable.of(table, fresh, column -> mayGrow(table.name(), column));
-        Map<TableColumn, String> otherTypes = cleared.otherTypes(provenance(record), dialect.types());
-        if (cleared.isOutdated() || indexes.hasOther(table, fresh.groups())) {
-            described.setAside(table.name(), record.originalTopic(), "its rows have another key or other columns");
-            forget();
-        } else if (!otherTypes.isEmpty()) {
-            indexes.drop(table);
-            otherTypes.forEach((column, type) -> described.growth().widen(table.name(), column, type, ""));
-            forget();
         }
     }
 
@@ -246,7 +238,7 @@ public final class Tables {
 
     private static void require(@Nullable Runnable alteration) {
         if (alteration != null) {
-            throw new AlterationException(alteration);
+            throw new AlterationException(true, alteration);
         }
     }
 
@@ -256,7 +248,10 @@ public final class Tables {
             Column field = shape.inputs().get(i).column();
             ColumnDefinition definition = from.columns().get(field.name());
             if (definition != null && !field.key()) {
-                require(changes.retyping(table, columns.get(i), field, definition, from.ownColumn(field.name())));
+                var retyping = changes.retyping(table, columns.get(i), field, definition, from.ownColumn(field.name()));
+                if (retyping != null) {
+                    throw new AlterationException(retyping.widens(), retyping.work());
+                }
             }
         }
         for (TableColumn column : table.columns().values()) {
@@ -338,7 +333,7 @@ public final class Tables {
                 .anyMatch(known -> !Optional.of(known.getValue()).equals(read(known.getKey())));
     }
 
-    Catalog.@Nullable Table find(TableName wanted) {
+    public Catalog.@Nullable Table find(TableName wanted) {
         if (wanted.equals(hidden)) {
             return null;
         }

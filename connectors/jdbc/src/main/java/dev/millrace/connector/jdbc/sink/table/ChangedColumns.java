@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangedColumns {
 
+    /** @param widens whether the new type holds the old values */
+    public record Retyping(boolean widens, Runnable work) {}
+
     private static final Pattern ATTRIBUTE_NAME = Pattern.compile("^AS |(?<=\\(|, )(\\w+|\"[^\"]*\") ");
 
     private final Statements statements;
@@ -40,7 +43,7 @@ public final class ChangedColumns {
      *
      * @param own the definition if its SQL counts
      */
-    public @Nullable Runnable retyping(
+    public @Nullable Retyping retyping(
             Catalog.Table table,
             TableColumn column,
             Column field,
@@ -61,13 +64,12 @@ public final class ChangedColumns {
             growth.onMade(table.name(), new MadeColumn(made.name(), made.type(), made.sourceType(), followed));
             return null;
         }
-        return () -> {
-            if (isComposite
-                    || !new GrownTypes(engine.dialect()).holds(wanted, column.type())
-                    || !growth.widen(table.name(), column, declaration, own == null ? "" : own.type())) {
+        boolean widens = !isComposite && new GrownTypes(engine.dialect()).holds(wanted, column.type());
+        return new Retyping(widens, () -> {
+            if (!widens || !growth.widen(table.name(), column, declaration, own == null ? "" : own.type())) {
                 setAside(table, made, followed);
             }
-        };
+        });
     }
 
     /**

@@ -258,7 +258,7 @@ public final class ColumnGrowth {
     }
 
     /** Gives a column another type, or warns and returns false. The type holds the column's values, if it has any. */
-    public boolean widen(TableName table, TableColumn column, String type, String ofSource) {
+    boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         Optional.ofNullable(made(table, column)).ifPresent(made -> onMade(table, made.with(MadeColumn.ANNOUNCED)));
         JdbiException refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
@@ -272,16 +272,11 @@ public final class ColumnGrowth {
         }
         if (refusal != null) {
             settle(table);
-            List<String> views = statements.database().call(handle -> engine.viewsOn(handle, table, column));
-            String reason = views.isEmpty()
-                    ? statements.database().explain(refusal)
-                    : Printable.line("view " + String.join(" and view ", views))
-                            + " reads it: drop that, run again, and create it afterwards";
+            String reason = statements.database().explain(refusal);
             refusals.put(List.of(table, column.name()), reason);
             Code.TABLE_MISMATCH.warn(
-                    "Column {} can't grow to hold a new value; {}{}",
+                    "Column {} can't grow to hold a new value; widen it by hand: {}",
                     statements.terms().of(table, column.name()),
-                    views.isEmpty() ? "widen it by hand: " : "",
                     reason);
             return false;
         }

@@ -14,9 +14,7 @@ import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.table.ColumnDefinition;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -57,7 +55,7 @@ public final class DescribedTables {
     private final Completion completion;
     private final ColumnGrowth growth;
     private final SearchIndexes searchIndexes;
-    private final Map<TableName, List<String>> formerGrants = new HashMap<>();
+    private final ShadowTables shadows;
 
     /** @param topicsBegun those that the connector has written before this task began */
     public DescribedTables(Database database, TableNotes notes, Rules rules, Set<String> topicsBegun) {
@@ -69,6 +67,7 @@ public final class DescribedTables {
         this.places = new TablePlaces(statements, notes, rules, topicsBegun);
         this.completion = new Completion(statements, notes);
         this.growth = new ColumnGrowth(statements, notes, rules.grows());
+        this.shadows = new ShadowTables(statements, notes, growth);
         this.searchIndexes = new SearchIndexes(statements, growth);
     }
 
@@ -79,6 +78,15 @@ public final class DescribedTables {
 
     public Completion completion() {
         return completion;
+    }
+
+    public ShadowTables shadows() {
+        return shadows;
+    }
+
+    /** Returns whether the connector had written records of a topic before this task began. */
+    public boolean isBegun(String topic) {
+        return topicsBegun.contains(topic);
     }
 
     public ColumnGrowth growth() {
@@ -141,17 +149,7 @@ public final class DescribedTables {
         }
         // A task that dies now must not take the table for one that the user has dropped.
         notes.put(note.with(false, null));
-        String quoted = statements.quote(table);
-        List<String> grants = statements.database().call(handle -> engine.grants(handle, table));
-        if (!statements.hasRows(table) && statements.attempt("DROP TABLE " + quoted) == null) {
-            formerGrants.put(table, grants);
-            Code.TABLE_MISMATCH.warn(
-                    "The empty table {} is made again, because {}; give it your indexes again, and check its grants.",
-                    statements.terms().of(table),
-                    cause);
-            return true;
-        }
-        TableName old = oldName(table);
+        TableName old = statements.oldName(table);
         statements.database().defineAll(handle -> Engine.execute(handle, statements.renaming(table, old.table())));
         Code.TABLE_MISMATCH.warn(
                 "Table {} is made again, because {}. The former one is {}: move your views, grants and own rows from it, and drop it.",
@@ -161,16 +159,11 @@ public final class DescribedTables {
         return true;
     }
 
-    private TableName oldName(TableName table) {
-        String schema = table.schema();
-        return TableName.in(
-                schema,
-                statements.oldName(table.table(), taken -> statements.find(TableName.in(schema, taken)) != null));
-    }
-
     /** Returns a free name for the rows of a table that this connector has made for a topic; nothing if another has written it too. */
     public Optional<TableName> archiveOf(TableName table, String topic) {
-        return isMadeFor(table, topic) && !growth.isShared(table) ? Optional.of(oldName(table)) : Optional.empty();
+        return isMadeFor(table, topic) && !growth.isShared(table)
+                ? Optional.of(statements.oldName(table))
+                : Optional.empty();
     }
 
     public EmptiedTables emptied() {
@@ -183,7 +176,11 @@ public final class DescribedTables {
         DefinedTable defined = found != null && found.table().topic().equals(record.originalTopic()) ? found : null;
         boolean isOwn =
                 defined != null && rules.keepsSql() && defined.table().engine().equals(engine.name());
-        return new Provenance(wanted, record.originalTopic(), defined, isOwn ? engine : null);
+        return new Provenance(
+                shadows.isActive() ? shadows.redirect(wanted) : wanted,
+                record.originalTopic(),
+                defined,
+                isOwn ? engine : null);
     }
 
     public TablePlaces places() {
@@ -284,8 +281,6 @@ public final class DescribedTables {
         }
         Catalog.Table created = statements.find(table.name());
         if (created != null) {
-            Optional.ofNullable(formerGrants.remove(created.name()))
-                    .ifPresent(grants -> grants.forEach(statements::attempt));
             List<MadeColumn> made = created.columns().values().stream()
                     .map(column -> from.made(column.name(), column.type().name()))
                     .toList();

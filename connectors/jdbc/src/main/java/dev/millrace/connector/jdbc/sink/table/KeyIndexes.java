@@ -6,7 +6,6 @@ import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Code;
-import dev.millrace.rows.table.Constraint;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,13 +61,6 @@ public final class KeyIndexes {
         }
     }
 
-    /** Drops a table's index, which depends on the types of its columns. The next row creates another. */
-    public void drop(Catalog.Table table) {
-        own(table)
-                .map(name -> new Constraint(Constraint.Kind.UNIQUE_INDEX, name, List.of(), "", null))
-                .forEach(index -> statements.attempt(statements.engine().drop(table.name(), index)));
-    }
-
     boolean hasKey(Catalog.Table table) {
         return !table.primaryKey().isEmpty() || own(table).findAny().isPresent();
     }
@@ -84,7 +76,7 @@ public final class KeyIndexes {
         return key.equals(Set.copyOf(table.primaryKey())) || read(table).containsValue(key);
     }
 
-    private Stream<String> own(Catalog.Table table) {
+    Stream<String> own(Catalog.Table table) {
         return read(table).keySet().stream().filter(name -> name.startsWith(PREFIX));
     }
 

@@ -69,6 +69,11 @@ record Statements(Database database, Engine engine) {
         return free;
     }
 
+    TableName oldName(TableName table) {
+        String schema = table.schema();
+        return TableName.in(schema, oldName(table.table(), taken -> find(TableName.in(schema, taken)) != null));
+    }
+
     String renaming(TableName table, String from, String to) {
         return "ALTER TABLE " + quote(table) + " RENAME COLUMN " + quote(from) + " TO " + quote(to);
     }

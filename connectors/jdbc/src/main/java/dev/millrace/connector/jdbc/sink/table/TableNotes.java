@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -216,6 +217,11 @@ public final class TableNotes {
             reload();
         }
         return isReplaced.get();
+    }
+
+    /** Changes a note in the caller's transaction. It counts here after a {@link #reload}. */
+    void write(Handle handle, TableNote note) {
+        write(handle, Objects.requireNonNull(store), note);
     }
 
     private void write(Handle handle, Store store, TableNote note) {

@@ -1,0 +1,240 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Refill;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.RowHashes;
+import dev.millrace.rows.contract.problem.Code;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds tables beside their old rows. The new rows go to a shadow, which is created and widened like any table. At the end of the step, the
+ * table takes the shadow's columns, key and rows. Where a definition would commit the transaction, that follows at once after it. The step marks
+ * the shadow's note as filled, so the next task completes the work after a kill. Task's thread only.
+ */
+public final class ShadowTables {
+    private final Statements statements;
+    private final Database database;
+    private final TableNotes notes;
+    private final ColumnGrowth growth;
+
+    /**
+     * @param rows the table's number of rows at the beginning
+     * @param causeToArchive null if all these rows are the sink's own
+     */
+    private record Rebuild(
+            TableNote note, long rows, @Nullable String causeToArchive) {}
+
+    private final Map<TableName, Rebuild> open = new LinkedHashMap<>();
+
+    ShadowTables(Statements statements, TableNotes notes, ColumnGrowth growth) {
+        this.statements = statements;
+        this.database = statements.database();
+        this.notes = notes;
+        this.growth = growth;
+    }
+
+    private TableName shadowOf(TableName table) {
+        String name = "millrace_new_" + Long.toHexString(RowHashes.hash(0, table.table()));
+        return TableName.in(table.schema(), name);
+    }
+
+    /** Sends the next rows of a table that the sink has made to its shadow. Returns false if a foreign key of the user depends on its rows. */
+    public boolean begin(TableName table, @Nullable String causeToArchive) {
+        new Suspension(statements, notes).suspend(table);
+        if (statements.hasRows(table)
+                && database.catalog().foreignKeys().stream()
+                        .anyMatch(key -> key.parent().equals(table))) {
+            return false;
+        }
+        open.put(table, new Rebuild(notes.own(table).get(0), count(table, ""), causeToArchive));
+        return true;
+    }
+
+    public boolean isActive() {
+        return !open.isEmpty();
+    }
+
+    public boolean has(TableName table) {
+        return open.containsKey(table);
+    }
+
+    /** Returns the shadow for the table that the settings name, if it has one. */
+    TableName redirect(TableName wanted) {
+        return open.values().stream()
+                .map(Rebuild::note)
+                .filter(note -> note.origin().name().equals(wanted.toString()))
+                .map(note -> shadowOf(note.name()))
+                .findFirst()
+                .orElse(wanted);
+    }
+
+    /** Returns the table in which rows end up. */
+    public TableName destination(TableName written) {
+        for (TableName table : open.keySet()) {
+            if (shadowOf(table).toString().equalsIgnoreCase(written.toString())) {
+                return table;
+            }
+        }
+        return written;
+    }
+
+    /** Counts a table's rows whose primary key its shadow lacks; all rows without one. */
+    public long countMissing(Catalog.Table table) {
+        Catalog.Table shadow = statements.find(shadowOf(table.name()));
+        List<String> key = table.primaryKey();
+        if (shadow == null
+                || key.isEmpty()
+                || !shadow.columns(key).stream()
+                        .map(TableColumn::type)
+                        .toList()
+                        .equals(table.columns(key).stream()
+                                .map(TableColumn::type)
+                                .toList())) {
+            return count(table.name(), "");
+        }
+        String isSame = key.stream()
+                .map(statements::quote)
+                .map("o.%1$s = n.%1$s"::formatted)
+                .collect(Collectors.joining(" AND "));
+        return count(
+                table.name(),
+                " o WHERE NOT EXISTS (SELECT 1 FROM " + statements.quote(shadow.name()) + " n WHERE " + isSame + ")");
+    }
+
+    private long count(TableName table, String clauses) {
+        return database.call(handle -> handle.select("SELECT count(*) FROM " + statements.quote(table) + clauses)
+                .mapTo(Long.class)
+                .one());
+    }
+
+    /** Does the last work of the step's transaction. */
+    public void complete(LongTransaction transaction) {
+        List<Refill> refills = new ArrayList<>();
+        open.forEach((table, rebuild) -> {
+            Refill refill = refill(table)
+                    .orElseThrow(() -> Code.TABLE_MISMATCH.error(
+                            "table {} keeps its old rows, since no new row could be written: see the dead letters",
+                            statements.terms().of(table)));
+            boolean archives = rebuild.causeToArchive() != null || count(table, "") > rebuild.rows();
+            if (archives && statements.engine().dialect().altersInTransactions()) {
+                transaction
+                        .start(archive(table, rebuild.causeToArchive()), false)
+                        .await();
+            } else if (archives) {
+                open.put(table, new Rebuild(rebuild.note(), Long.MAX_VALUE, null));
+                database.defineAll(archive(table, rebuild.causeToArchive())); // The step starts over.
+            }
+            TableNote note = Objects.requireNonNull(notes.of(shadowOf(table)));
+            transaction
+                    .start(handle -> notes.write(handle, note.with(true, note.pending())), false)
+                    .await();
+            refills.add(refill);
+        });
+        if (!refills.isEmpty() && statements.engine().dialect().altersInTransactions()) {
+            explained(refills, work -> transaction
+                    .start(handle -> database.runLong(handle, work), false)
+                    .await());
+        }
+    }
+
+    private HandleConsumer<SQLException> archive(TableName table, @Nullable String cause) {
+        TableName old = statements.oldName(table);
+        Code.TABLE_MISMATCH.warn(
+                "Table {} is filled again, and {} keeps its former rows, because {}; take your own rows from there, and drop it.",
+                statements.terms().of(table),
+                Printable.line(old.table()),
+                Objects.requireNonNullElse(cause, "others have just written to it"));
+        return handle -> Engine.execute(
+                handle, "CREATE TABLE " + statements.quote(old) + " AS SELECT * FROM " + statements.quote(table));
+    }
+
+    /** Returns nothing if the table or its shadow is missing. */
+    private Optional<Refill> refill(TableName name) {
+        Catalog.Table table = statements.find(name);
+        Catalog.Table shadow = statements.find(shadowOf(name));
+        if (table == null || shadow == null) {
+            return Optional.empty();
+        }
+        Set<String> made = table.columns().values().stream()
+                .filter(column -> growth.made(name, column) != null)
+                .map(TableColumn::name)
+                .collect(Collectors.toSet());
+        return Optional.of(new Refill(
+                name,
+                table.columns(),
+                made,
+                new KeyIndexes(database).own(table).toList(),
+                shadow.name(),
+                shadow.columns(),
+                database.catalog().orderedPrimaryKey(shadow.name())));
+    }
+
+    private void explained(List<Refill> refills, Consumer<HandleConsumer<SQLException>> transaction) {
+        try {
+            transaction.accept(handle -> {
+                statements.engine().refill(handle, refills);
+                refills.forEach(refill -> Engine.execute(handle, "DROP TABLE " + statements.quote(refill.shadow())));
+            });
+        } catch (JdbiException e) {
+            String names =
+                    refills.stream().map(refill -> refill.table().toString()).collect(Collectors.joining(", "));
+            throw database.isTransient(e)
+                    ? e
+                    : Code.TABLE_MISMATCH.error(
+                            "the old rows of {} stay, since the new ones are refused: {}; change or drop what is in their way, and restart the sink",
+                            names,
+                            database.explain(e));
+        }
+    }
+
+    /** Has the rebuilt table take its shadow at the next {@link #settle}, outside any step. */
+    public void accept(TableName table) {
+        Optional.ofNullable(notes.of(shadowOf(table))).ifPresent(note -> notes.put(note.with(true, note.pending())));
+    }
+
+    /** Completes the rebuilds that are committed, and drops the shadows of the others. */
+    public void settle(Predicate<TableName> isChosen) {
+        notes.reload();
+        growth.forget();
+        Map<String, TableNote> byName = notes.own().stream()
+                .collect(Collectors.toMap(note -> note.origin().name(), note -> note));
+        for (TableNote note : byName.values()) {
+            TableNote shadow = byName.get(shadowOf(note.name()).toString());
+            if (shadow == null || !isChosen.test(note.name())) {
+                continue;
+            }
+            if (shadow.filled()) {
+                refill(note.name()).map(List::of).ifPresent(refills -> explained(refills, database::defineAll));
+                TableNote.Made made = Objects.requireNonNull(shadow.made());
+                List<String> types = List.copyOf(ColumnGrowth.typesOf(Stream.of(note, shadow)));
+                notes.put(shadow.with(note.origin(), note.name())
+                        .with(false, shadow.pending())
+                        .with(new TableNote.Made(notes.idOf(note.name()), made.columns(), types, made.storeId())));
+            }
+            database.define("DROP TABLE IF EXISTS " + statements.quote(shadow.name()));
+            notes.remove(shadow);
+        }
+        growth.forget();
+        open.keySet().removeIf(isChosen);
+    }
+}

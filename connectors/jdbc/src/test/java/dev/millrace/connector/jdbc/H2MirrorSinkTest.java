@@ -1,0 +1,7 @@
+package dev.millrace.connector.jdbc;
+
+class H2MirrorSinkTest extends MirrorSinkSuite {
+    H2MirrorSinkTest() {
+        super(TestDatabase.H2);
+    }
+}
