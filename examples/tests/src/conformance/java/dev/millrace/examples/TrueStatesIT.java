@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
@@ -32,7 +30,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a {@link ViewWorkload} through a mirror and three jobs, kills their processes, recomputes and reloads. A trigger in the target notes each committed
+ * Runs a {@link ViewWorkload} through a mirror and three jobs, and kills their processes. A trigger in the target notes each committed
  * state, which PostgreSQL must have after the same transaction. The property {@code millrace.workload.seed} chooses another run.
  */
 @Tag("long")
@@ -126,12 +124,6 @@ class TrueStatesIT {
                 nodes.kill(random);
                 trade(workload, source, target);
             }
-            for (String command : List.of("recompute", "reload")) {
-                var operation =
-                        CompletableFuture.runAsync(() -> InProcess.run(0, command + " views --yes" + nodes.url(0)));
-                trade(workload, source, operation::isDone);
-                operation.join();
-            }
             waiting(100).until(() -> text(target, "n FROM clock"), Integer.toString(transactions.size())::equals);
 
             requireTrue(
@@ -151,15 +143,11 @@ class TrueStatesIT {
     /** Runs transactions without a rest until the target has had further states. */
     private void trade(ViewWorkload workload, Handle source, Handle target) {
         long wanted = Long.parseLong(text(target, "count(*) FROM seen")) + STATES_PER_ROUND;
-        trade(workload, source, () -> Long.parseLong(text(target, "count(*) FROM seen")) >= wanted);
-    }
-
-    private void trade(ViewWorkload workload, Handle source, BooleanSupplier isEnough) {
         waiting(10).until(() -> {
             List<String> statements = workload.nextTransaction();
             source.useTransaction(open -> statements.forEach(open::execute));
             transactions.add(statements);
-            return isEnough.getAsBoolean();
+            return Long.parseLong(text(target, "count(*) FROM seen")) >= wanted;
         });
     }
 

@@ -44,7 +44,6 @@ final class JdbcRepair implements TargetRepair {
     private static final int REASONS_MAX = 5;
 
     private final Database database;
-    private final JdbcSinkConfig config;
     private final ExpectedRows expected;
     private final HandleConsumer<SQLException> guard;
     private final RowMaker maker;
@@ -66,7 +65,6 @@ final class JdbcRepair implements TargetRepair {
             HandleConsumer<SQLException> guard) {
         this.guard = guard;
         this.database = database;
-        this.config = config;
         this.expected = expected;
         this.maker = new RowMaker(config.rowRules(), tables, config.dialect().types());
         this.transactions = new Transactions(database, config.batchSize());
