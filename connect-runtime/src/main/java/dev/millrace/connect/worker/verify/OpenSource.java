@@ -26,6 +26,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.json.JsonConverter;
+import org.apache.kafka.connect.json.JsonConverterConfig;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +121,7 @@ public final class OpenSource {
             if (plugins.avroConverter(side.equals(WorkerConfig.KEY_CONVERTER), config)
                     .isPresent()) {
                 settings.put(side, JsonConverter.class.getName());
-                settings.put(side + ".replace.null.with.default", "false");
+                settings.put(side + "." + JsonConverterConfig.REPLACE_NULL_WITH_DEFAULT_CONFIG, "false");
             }
         }
         return plugins.converters(settings);
