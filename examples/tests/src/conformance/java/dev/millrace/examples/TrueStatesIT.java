@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,6 +125,14 @@ class TrueStatesIT {
                 nodes.kill(random);
                 trade(workload, source, target);
             }
+            var report = CompletableFuture.supplyAsync(() -> InProcess.run(0, "verify views" + nodes.url(0)));
+            waiting(50).until(() -> {
+                transact(workload, source);
+                return report.isDone();
+            });
+            assertThat(report.join().lines())
+                    .filteredOn(line -> line.endsWith("no difference from its query"))
+                    .hasSize(3);
             waiting(100).until(() -> text(target, "n FROM clock"), Integer.toString(transactions.size())::equals);
 
             requireTrue(
@@ -144,11 +153,15 @@ class TrueStatesIT {
     private void trade(ViewWorkload workload, Handle source, Handle target) {
         long wanted = Long.parseLong(text(target, "count(*) FROM seen")) + STATES_PER_ROUND;
         waiting(10).until(() -> {
-            List<String> statements = workload.nextTransaction();
-            source.useTransaction(open -> statements.forEach(open::execute));
-            transactions.add(statements);
+            transact(workload, source);
             return Long.parseLong(text(target, "count(*) FROM seen")) >= wanted;
         });
+    }
+
+    private void transact(ViewWorkload workload, Handle source) {
+        List<String> statements = workload.nextTransaction();
+        source.useTransaction(open -> statements.forEach(open::execute));
+        transactions.add(statements);
     }
 
     private void requireTrue(List<Map<String, Object>> seen, Handle judge, String state) {

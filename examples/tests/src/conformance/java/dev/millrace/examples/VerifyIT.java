@@ -98,7 +98,7 @@ class VerifyIT {
             await().until(() -> !nodes.series("millrace_mirror_halted").isEmpty());
 
             assertThat(terminal.run("bin/millrace verify bank" + nodes.url(0)))
-                    .contains("changed meanwhile", "bank has no difference");
+                    .contains("in 4 tables, no difference", "bank has no difference");
 
             Sql.execute(
                     target,
