@@ -82,9 +82,9 @@ public abstract class Operator {
     /** Stores the results that the operator holds beyond the commit. All operators are flushed by then. */
     public void beforeCommit() {}
 
-    /** Returns whether the operator has work left for a flush {@linkplain Stepping at a position}. */
-    public boolean awaitsPosition() {
-        return false;
+    /** Returns about how many changes the operator has left for a flush {@linkplain Stepping at a position}. */
+    public long changesAwaitingPosition() {
+        return 0;
     }
 
     /** Returns whether the operator would rather skip the present position, since a later one may correct a failing row. */

@@ -273,8 +273,8 @@ public final class OperatorChain implements TaskGraph {
     }
 
     @Override
-    public boolean awaitsPosition() {
-        return operators.values().stream().anyMatch(Operator::awaitsPosition);
+    public long changesAwaitingPosition() {
+        return operators.values().stream().mapToLong(Operator::changesAwaitingPosition).sum();
     }
 
     @Override

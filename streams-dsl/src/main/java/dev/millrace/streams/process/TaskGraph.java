@@ -119,7 +119,11 @@ public interface TaskGraph extends AutoCloseable {
 
     /** Returns whether operators have work left for a flush at a position. */
     default boolean awaitsPosition() {
-        return false;
+        return changesAwaitingPosition() > 0;
+    }
+
+    default long changesAwaitingPosition() {
+        return 0;
     }
 
     /** Returns whether a row fails, and the task is so new that the row's correction may still be on its way. */

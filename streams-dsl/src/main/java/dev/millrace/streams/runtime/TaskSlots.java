@@ -293,10 +293,11 @@ final class TaskSlots {
         }
     }
 
-    /** Returns the records that wait in the tasks and at the brokers, by the consumer's last fetches; -1 if that is not known. It is not 0 while results wait for a position. */
+    /** Returns the records that wait in the tasks and at the brokers, by the consumer's last fetches; -1 if that is not known. Results that wait for a position count too. */
     long lag() {
         long lag = 0;
         for (TaskSlot slot : running) {
+            lag += slot.task().graph().changesAwaitingPosition();
             for (TopicPartition partition : slot.partitions) {
                 OptionalLong unread = consumer.currentLag(partition);
                 if (unread.isEmpty()) {
@@ -305,7 +306,7 @@ final class TaskSlots {
                 lag += unread.getAsLong() + slot.task().unprocessed(partition);
             }
         }
-        return allRunning() ? Math.max(lag, any(TaskGraph::awaitsPosition) ? 1 : 0) : -1;
+        return allRunning() ? lag : -1;
     }
 
     /** Passes the watermarks of their partitions to the running tasks. */

@@ -1,5 +1,8 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.record.stored.StoredRows;
+import java.util.Objects;
+import java.util.List;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +12,22 @@ record ResultChange(
         @Nullable Object @Nullable [] before,
         @Nullable Object @Nullable [] after,
         long timestampMs) {
+    static ResultChange read(byte[] key, byte[] stored) {
+        @Nullable Object[] parts = StoredRows.read(stored, 0);
+        return new ResultChange(
+                StoredRows.read(key, 0),
+                parts[0] instanceof List<?> row ? row.toArray() : null,
+                parts[1] instanceof List<?> row ? row.toArray() : null,
+                (Long) Objects.requireNonNull(parts[2]));
+    }
+
+    /** Returns the stored form, which lacks the key. */
+    byte[] toBytes() {
+        return StoredRows.toBytes(new Object[] {
+            before == null ? null : Arrays.asList(before), after == null ? null : Arrays.asList(after), timestampMs
+        });
+    }
+
     ResultChange followedBy(ResultChange later) {
         return new ResultChange(later.key, before, later.after, later.timestampMs);
     }

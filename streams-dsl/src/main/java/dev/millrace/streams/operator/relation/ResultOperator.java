@@ -98,7 +98,7 @@ final class ResultOperator extends RelationOperator {
 
     @Override
     public void afterStep() {
-        if (stored != null && (stored.needsCommit() || (hasStored() && context.stepping() == Stepping.NONE))) {
+        if (hasStored() && context.stepping() == Stepping.NONE) {
             context.requestCommit();
         }
     }
@@ -107,7 +107,7 @@ final class ResultOperator extends RelationOperator {
     public boolean flush(BooleanSupplier timeIsUp) {
         boolean isUnderWay = context.stepping() == Stepping.UNDER_WAY;
         hadPosition |= !isUnderWay;
-        if (stored == null || (!isUnderWay && stored.isEmpty())) {
+        if (stored == null || (!isUnderWay && !hasStored())) {
             writePending();
         } else if (!isUnderWay) {
             storePending(stored);
@@ -125,13 +125,12 @@ final class ResultOperator extends RelationOperator {
     public void beforeCommit() {
         if (stored != null) {
             storePending(stored);
-            stored.onCommit();
         }
     }
 
     @Override
-    public boolean awaitsPosition() {
-        return hasStored() || (!hadPosition && context.stepping() != Stepping.NONE);
+    public long changesAwaitingPosition() {
+        return Math.max(stored == null ? 0 : stored.size(), !hadPosition && context.stepping() != Stepping.NONE ? 1 : 0);
     }
 
     @Override
@@ -143,20 +142,16 @@ final class ResultOperator extends RelationOperator {
     }
 
     private boolean hasStored() {
-        return stored != null && !stored.isEmpty();
+        return stored != null && stored.size() > 0;
     }
 
     private boolean owesDescription() {
         return begun.get() == 0 && (hasInputEnded || context.wallClockMs() - startMs >= EMPTY_AFTER_MS);
     }
 
-    /** Changes for which there is no room go to the topic early. Its readers still wait for the position. */
     private void storePending(StoredChanges changes) {
-        if (changes.isFull()) {
-            pending.replaceAll((key, change) -> changes.take(key.bytes(), change));
-            writePending();
-        } else {
-            pending.forEach((key, change) -> changes.add(key.bytes(), change));
+        if (!pending.isEmpty()) {
+            changes.add(pending);
             pending.clear();
         }
     }

@@ -41,6 +41,9 @@ final class RowStore implements RestorableStore, TableOwner {
     private static final int HEAP_PER_BYTE = 3;
     private static final long CACHED_BYTES_MAX = 64 << 20;
 
+    /** More than this between two flushes goes to the disk. No commit can split the results of one record, which may have millions of partners. */
+    private static final long PUT_BYTES_MAX = 64 << 20;
+
     record Due(long deadlineMs, long part, byte[] key, byte[] value) {}
 
     private final StoreSetup setup;
@@ -50,6 +53,7 @@ final class RowStore implements RestorableStore, TableOwner {
     private final List<StoreEntry> unlogged = new ArrayList<>();
     private Map<ByteKey, StoreEntry> cache = new HashMap<>();
     private long cachedBytes;
+    private long putBytes;
 
     /** No entry has an earlier deadline. */
     private long firstDeadlineMs = Long.MIN_VALUE;
@@ -129,6 +133,11 @@ final class RowStore implements RestorableStore, TableOwner {
     void put(byte[] key, byte @Nullable [] value, long nowMs) {
         table.put(key, value);
         setup.changelog().append(key, value, nowMs);
+        putBytes += value == null ? 0 : value.length;
+        if (putBytes > PUT_BYTES_MAX) {
+            putBytes = 0;
+            table.spill();
+        }
     }
 
     Cursor scan(KeyRange range, boolean forward) {
@@ -186,6 +195,7 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     void flush(long nowMs) {
+        putBytes = 0;
         write();
         for (StoreEntry entry : unlogged) {
             if (entry.written != null || entry.inChangelog) {

@@ -70,8 +70,8 @@ abstract class StatefulOperator extends RelationOperator {
     }
 
     @Override
-    public final boolean awaitsPosition() {
-        return failingRows != null && failingRows.awaitsPosition();
+    public final long changesAwaitingPosition() {
+        return failingRows != null && failingRows.awaitsPosition() ? 1 : 0;
     }
 
     /** Sends the results that the operator has combined since the last call. Returns false if the time was up before. */

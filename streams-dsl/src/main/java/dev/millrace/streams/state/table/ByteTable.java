@@ -224,6 +224,11 @@ public final class ByteTable {
         }
     }
 
+    /** Moves uncommitted changes to the storage. Until the next checkpoint, a new table is then rebuilt from the whole changelog. */
+    public void spill() {
+        write(prepare(Uuid.ZERO_UUID, -1, 0), true);
+    }
+
     /**
      * Begins a checkpoint of restored rows, and returns its write for another thread. Meanwhile {@link #restore} goes on, and reads and other
      * writes wait. A table that is in use writes its checkpoint at once, and returns null.

@@ -11,7 +11,7 @@ import org.apache.kafka.common.Uuid;
  *
  * @param layout names the format of keys and values
  * @param topicId the changelog's id, which differs when the topic is created again
- * @param offset the first offset of the changelog that the rows don't include; without a changelog, the sum of the task's input offsets
+ * @param offset the first offset of the changelog that the rows don't include; without a changelog, the sum of the task's input offsets. -1 after a {@link ByteTable#spill}
  * @param timeMs the wall-clock time of the write
  * @param attributes the store's state besides its rows, such as its stream time
  */

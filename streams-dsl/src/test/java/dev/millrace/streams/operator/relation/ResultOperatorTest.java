@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
+import java.util.HashMap;
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,7 +82,7 @@ class ResultOperatorTest {
 
     @Test
     void a_large_step_is_sent_in_several_commits_and_each_key_once() {
-        int keys = 110_000;
+        int keys = 250_000;
         IntStream.range(0, keys).forEach(key -> put(key, "a"));
         commit();
         assertThat(takeResults()).isEmpty();
@@ -94,6 +96,42 @@ class ResultOperatorTest {
         results.addAll(finish(Stepping.AT_POSITION));
 
         assertThat(results.size()).isEqualTo(keys).isEqualTo(new HashSet<>(results).size());
+    }
+
+    @Test
+    void any_order_of_changes_commits_and_kills_sends_no_needless_record() {
+        var random = new Random(1);
+        var table = new HashMap<String, String>();
+        var sent = new HashMap<String, String>();
+        for (int round = 1; round <= 60; round++) {
+            for (int change = 0; change < 300; change++) {
+                int key = random.nextInt(1_000);
+                String text = random.nextInt(4) == 0 ? null : "ab".repeat((key % 3 == 0 ? 5_000 : 1) + random.nextInt(2));
+                put(key, text);
+                table.put("" + key, "" + text);
+            }
+            task.graph().setStepping(round % 5 == 0 ? Stepping.AT_POSITION : Stepping.UNDER_WAY);
+            commit();
+            task = random.nextInt(3) == 0 ? restore() : task;
+            for (String result : round % 20 == 0 ? finish(Stepping.AT_POSITION) : takeResults()) {
+                String[] parts = result.split("=", 2);
+                assertThat(parts[1]).isEqualTo(table.get(parts[0])).isNotEqualTo("" + sent.put(parts[0], parts[1]));
+            }
+        }
+
+        assertThat(table).allSatisfy((key, text) -> assertThat("" + sent.get(key)).isEqualTo(text));
+    }
+
+    @Test
+    void changes_beyond_the_memory_wait_too_and_take_few_records_of_the_changelog() {
+        String text = "a".repeat(1_400);
+        IntStream.range(0, 50_001).forEach(key -> put(key, text));
+        IntStream.range(1, 50_001).forEach(key -> put(key, null));
+        commit();
+
+        assertThat(task.graph().changesAwaitingPosition()).isGreaterThan(50_000);
+        assertThat(finish(Stepping.AT_POSITION)).containsExactly("0=" + text);
+        assertThat(committed.size()).isLessThan(25_000);
     }
 
     @Test
