@@ -1,5 +1,6 @@
 package dev.millrace.connect.job;
 
+import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.Optional;
 import java.util.Set;
@@ -16,4 +17,7 @@ public interface JobOrigins {
      * then.
      */
     Optional<Set<String>> indirectTopics();
+
+    /** Returns whether a position may lack changes from before the job's start, which a later one is going to have. May wait for the brokers. */
+    boolean isOutdated(Position position);
 }

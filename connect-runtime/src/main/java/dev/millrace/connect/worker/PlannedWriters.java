@@ -61,7 +61,7 @@ record PlannedWriters(
                         positions::notes,
                         () -> !startsLater
                                 && positions.awaitsClaimOf(name)
-                                && !order.behind(List.of(name)).isEmpty()));
+                                && order.isBehind(name), () -> !startsLater && order.isCatchingUp(name)));
             }
         }
         return writers;

@@ -97,7 +97,7 @@ public final class JobTask extends AbstractJobTask {
         JobOrigins origins = worker.origins(built.config(), topics.inputs(), topics.outputs());
         return origins == null
                 ? null
-                : new HostedInput(origins.positions(), origins.mayFollowMirror(), origins::indirectTopics);
+                : new HostedInput(origins.positions(), origins.mayFollowMirror(), origins::indirectTopics, origins::isOutdated);
     }
 
     private StreamsApplication application() {

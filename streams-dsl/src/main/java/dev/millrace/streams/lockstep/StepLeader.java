@@ -1,5 +1,6 @@
 package dev.millrace.streams.lockstep;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.position.Position;
@@ -34,6 +35,7 @@ public final class StepLeader {
     private final StepTopics topics;
     private final Set<String> tasks;
     private final Supplier<Map<TopicPartition, Long>> internalLookup;
+    private final Predicate<Position> isOutdated;
     private final Map<TopicPartition, Long> internalEnds = new HashMap<>();
     private Set<Map.Entry<TopicPartition, Long>> announcedEnds = Set.of();
     private StepRound round;
@@ -49,17 +51,19 @@ public final class StepLeader {
      * @param term a name that was never used before
      * @param tasks those of all threads
      * @param internalLookup asks the brokers for the ends of the internal topics
+     * @param isOutdated tells whether to skip a position at which a row fails
      */
     public StepLeader(
             Positions positions,
             StepTopics topics,
             String term,
             Set<String> tasks,
-            Supplier<Map<TopicPartition, Long>> internalLookup) {
+            Supplier<Map<TopicPartition, Long>> internalLookup, Predicate<Position> isOutdated) {
         this.positions = positions;
         this.topics = topics;
         this.tasks = tasks;
         this.internalLookup = internalLookup;
+        this.isOutdated = isOutdated;
         this.round = new StepRound(term, 0, Phase.ROLL_CALL, Map.of());
     }
 
@@ -147,7 +151,7 @@ public final class StepLeader {
         if (hops < topics.depth() && !ends.equals(round.ends())) {
             hops++;
             round = round.next(Phase.READ, ends);
-        } else if (wantsStep) {
+        } else if (wantsStep && isOutdated.test(requireNonNull(position))) {
             return positions.nextStep(topics.inputs(), position) != null && goToNewest();
         } else {
             round = round.next(Phase.FINISH, Map.of());

@@ -1,5 +1,7 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.position.Position;
+import java.util.function.Predicate;
 import dev.millrace.rows.position.Positions;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +12,7 @@ import java.util.function.Supplier;
  *
  * @param mayFollowMirror whether a mirror may write one of the inputs, directly or through other jobs
  * @param indirectTopics returns the inputs of the jobs upstream; empty while a writer upstream has yet to claim its topics. Any thread
+ * @param isOutdated tells whether a position may lack changes that the sources had at the start. Any thread
  */
 public record HostedInput(
-        Positions positions, boolean mayFollowMirror, Supplier<Optional<Set<String>>> indirectTopics) {}
+        Positions positions, boolean mayFollowMirror, Supplier<Optional<Set<String>>> indirectTopics, Predicate<Position> isOutdated) {}

@@ -54,7 +54,6 @@ final class StepDriver {
     private boolean hadRecords;
     private boolean hasClearedClaim;
     private boolean wasPlain;
-    private boolean awaitedCorrection;
 
     /** The producer's offsets at the roll call, and the later ones of the last report. */
     private Map<TopicPartition, Long> writtenBefore = Map.of();
@@ -208,14 +207,11 @@ final class StepDriver {
         if (isBetweenSteps() && needsStep(session)) {
             requireNonNull(member).onDone(reported, true, engine.clock.nowMs());
             follow();
-        } else if (state == State.DONE && isIn(Phase.READ) && awaitedCorrection && !awaitsCorrection()) {
-            state = State.WORKING;
         }
         while ((state == State.WORKING && work(session, timeMs)) || (state == State.COMMITTING && isCommitted())) {
             state = State.DONE;
             reported = written(session);
-            awaitedCorrection = isIn(Phase.READ) && awaitsCorrection();
-            requireNonNull(member).onDone(reported, awaitedCorrection, engine.clock.nowMs());
+            requireNonNull(member).onDone(reported, isIn(Phase.READ) && awaitsCorrection(), engine.clock.nowMs());
             if (isBetweenSteps()) {
                 tasks.limit(tasks.limits(), Stepping.UNDER_WAY); // Another thread may begin the next step first.
                 committer.setPace(Committer.Pace.BETWEEN_STEPS);

@@ -144,7 +144,7 @@ final class StepInputs {
         if (isLeader(tasks)) {
             partitions = offsets.partitions(taskTopics);
             leader = new StepLeader(
-                    positions, topics, id, names(partitions.stream().map(engine::taskOf)), this::internalEnds);
+                    positions, topics, id, names(partitions.stream().map(engine::taskOf)), this::internalEnds, host.isOutdated());
         }
         positions.sync();
         return new StepMember(positions, id, names(tasks.runningTasks().stream().map(StreamTask::id)), leader);

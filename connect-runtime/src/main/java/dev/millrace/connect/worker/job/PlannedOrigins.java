@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.job;
 
+import dev.millrace.rows.position.Position;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.job.JobOrigins;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -27,12 +28,13 @@ public final class PlannedOrigins implements JobOrigins {
      * @param topics those that its pipeline has planned; a prefix ends with {@code *}
      * @param notes returns its own notes
      * @param isAwaited whether it has yet to claim its topics, and is going to
+     * @param isCatchingUp whether it has yet to reach the end of its input, and works on that
      */
     public record Writer(
             boolean isMirror,
             List<String> topics,
             Supplier<Map<String, Positions.Note>> notes,
-            BooleanSupplier isAwaited) {
+            BooleanSupplier isAwaited, BooleanSupplier isCatchingUp) {
         boolean writesOneOf(Set<String> read) {
             return read.stream().anyMatch(topic -> ClaimRules.covers(topics, topic));
         }
@@ -43,6 +45,7 @@ public final class PlannedOrigins implements JobOrigins {
     private final Set<String> outputs;
     private final Supplier<List<Writer>> lookup;
     private volatile List<Writer> writers = List.of();
+    private @Nullable Position caughtUp;
 
     /** Posts the job's inputs. */
     public PlannedOrigins(Positions positions, Set<String> inputs, Set<String> outputs, Supplier<List<Writer>> lookup) {
@@ -67,6 +70,22 @@ public final class PlannedOrigins implements JobOrigins {
     @Override
     public Optional<Set<String>> indirectTopics() {
         return Optional.ofNullable(search(inputs, outputs, writers()));
+    }
+
+    @Override
+    public synchronized boolean isOutdated(Position position) {
+        var mirrored = new HashSet<String>();
+        position.sources().keySet().forEach(partition -> mirrored.add(partition.topic()));
+        if (writers().stream().anyMatch(each -> each.writesOneOf(mirrored) && each.isCatchingUp.getAsBoolean())) {
+            return true;
+        }
+        if (caughtUp == null || !positions.holds(caughtUp)) {
+            positions.sync();
+            caughtUp = positions.newest(mirrored);
+        }
+        Position due = caughtUp;
+        return positions.heldBack(inputs).isEmpty()
+                && position.sources().entrySet().stream().anyMatch(end -> end.getValue() < due.endOf(end.getKey()));
     }
 
     /** There are none until the workers get their first mirror. */

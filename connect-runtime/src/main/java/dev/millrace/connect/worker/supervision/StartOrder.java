@@ -32,7 +32,14 @@ public record StartOrder(PlanStore plan, ActivityStore activities) {
         return connectors.stream().filter(this::isBehind).toList();
     }
 
-    private boolean isBehind(String name) {
+    /** Returns whether a connector with one task is behind, and neither paused, failed nor in trouble. */
+    public boolean isCatchingUp(String name) {
+        Activity task = activities.of(new WorkId(name, 0));
+        boolean isHalted = task.state() == RunState.PAUSED || task.state() == RunState.FAILED;
+        return isBehind(name) && !isHalted && task.trouble() == null;
+    }
+
+    public boolean isBehind(String name) {
         ConnectorPlan connector = plan.image().connector(name);
         if (connector == null || connector.target() == TargetState.STOPPED) {
             return false;

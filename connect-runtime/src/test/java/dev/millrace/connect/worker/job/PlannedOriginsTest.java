@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A job reads the topic "in", and writes "out". */
 class PlannedOriginsTest {
     private static PlannedOrigins.Writer mirror(String topics, boolean isAwaited) {
-        return new PlannedOrigins.Writer(true, List.of(topics), Map::of, () -> isAwaited);
+        return new PlannedOrigins.Writer(true, List.of(topics), Map::of, () -> isAwaited, () -> false);
     }
 
     /** @param inputs null for a job that has not started */
@@ -20,7 +20,7 @@ class PlannedOriginsTest {
                 false,
                 List.of(output),
                 () -> inputs == null ? Map.of() : Map.of("inputs", new Positions.Note(0, inputs)),
-                () -> isAwaited);
+                () -> isAwaited, () -> false);
     }
 
     private static Set<String> search(PlannedOrigins.Writer... writers) {

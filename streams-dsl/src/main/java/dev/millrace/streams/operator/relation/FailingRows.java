@@ -45,7 +45,7 @@ final class FailingRows {
         this.report = report;
     }
 
-    /** A task that has failed for a row gets the time to read its correction. */
+    /** With plain input, a task that has failed for a row gets the time to read its correction. */
     void start() {
         checkAtMs = context.wallClockMs() + DELAY_MS;
     }
@@ -85,7 +85,7 @@ final class FailingRows {
 
     /** The newest position may be the one at which the job has failed, since a mirror that starts with the job has yet to announce another. */
     boolean awaitsCorrection() {
-        if (hadPosition || context.wallClockMs() >= checkAtMs) {
+        if (hadPosition) {
             return false;
         }
         try (Cursor rows = store.scan(KeyRange.withPrefix(prefix), true)) {

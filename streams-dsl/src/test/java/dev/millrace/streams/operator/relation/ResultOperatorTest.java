@@ -151,8 +151,6 @@ class ResultOperatorTest {
         commit();
         task = restore();
         assertThat(task.graph().awaitsCorrection()).isTrue();
-        nowMs += 30_000;
-        assertThat(task.graph().awaitsCorrection()).isFalse();
         assertThatThrownBy(() -> finish(Stepping.AT_POSITION)).hasMessageContaining("is bad");
 
         task = restore();
