@@ -141,6 +141,34 @@ class StepsOnBrokerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_global_table_is_at_the_position_of_the_step(boolean areOrdersMirrored) {
+        builder.stream(orders, Consumed.with(TEXT, TEXT))
+                .join(
+                        builder.globalTable(customers, Consumed.with(TEXT, TEXT)),
+                        (order, buyer) -> buyer,
+                        (buyer, customer) -> Long.valueOf(customer))
+                .to(out, Produced.with(TEXT, Serdes.Long()));
+        String[] mirrored = areOrdersMirrored ? new String[] {orders, customers} : new String[] {customers};
+        positions.mirror(mirrored);
+        put(customers, "0", "1");
+        put(orders, "a", "0");
+        positions.reach(present(mirrored));
+        write(customers, countries, 11_000, number -> "2");
+        try (var instances = new Instances(CLUSTER, builder.build(), Map.of())) {
+            start(instances, "a");
+            await().until(this::announcedRows, Map.of("a", 1L)::equals);
+
+            positions.reach(present(mirrored));
+            put(orders, "b", "0");
+            Position second = present(mirrored);
+            put(customers, "0", "3");
+            positions.reach(second);
+            await().until(this::announcedRows, Map.of("a", 1L, "b", 2L)::equals);
+        }
+    }
+
     @Test
     void an_input_may_gain_and_lose_its_positions() {
         builder.stream(orders, Long.class).to(out, Produced.with(TEXT, Serdes.Long()));

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.position.Positions;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.LocalState;
@@ -212,6 +213,10 @@ public final class Engine {
         var names = new TreeSet<>(topics.externalInputs());
         names.addAll(topics.repartitionTopics());
         return names;
+    }
+
+    boolean hasPositions(String topic) {
+        return hostedInput != null && hostedInput.positions().kindOf(topic) != Positions.Kind.PLAIN;
     }
 
     TaskId taskOf(TopicPartition partition) {

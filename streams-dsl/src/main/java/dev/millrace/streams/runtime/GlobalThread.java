@@ -1,5 +1,7 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.position.Position;
+import java.util.Objects;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.Counters;
@@ -24,12 +26,15 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the global stores of an instance up to date: one task that reads all partitions of their topics. */
+/** Keeps the global stores of an instance up to date: one task that reads all partitions of their topics, up to the position of the present step if they have one. */
 public final class GlobalThread implements AutoCloseable {
 
     private static final TaskId GLOBAL = new TaskId(-1, -1);
 
     private static final long PARTITION_CHECK_INTERVAL_MS = 5_000;
+
+    /** The longest poll while records wait for their step. */
+    private static final long HOLDING_POLL_MS = 5;
 
     private final Engine engine;
     private final GlobalState state;
@@ -64,27 +69,51 @@ public final class GlobalThread implements AutoCloseable {
                 }
             }
             consumer.assign(partitions());
-            Map<TopicPartition, Long> ends = state.resume(consumer);
+            Map<TopicPartition, Long> ends = new HashMap<>(state.resume(consumer));
+            InputLimits first = firstLimits();
+            ends.replaceAll((partition, end) -> Math.min(end, first.of(partition)));
             try (TaskGraph graph = state.open(setup())) {
                 graph.start();
-                follow(graph, new GlobalLoading(consumer, ends, state));
+                follow(graph, new GlobalLoading(consumer, ends, state), first);
             }
         } catch (WakeupException | InterruptedException closed) {
             loaded.countDown();
         }
     }
 
-    private void follow(TaskGraph graph, GlobalLoading loading) {
+    /** The first step goes to the newest position, or to a later one. */
+    private InputLimits firstLimits() {
+        HostedInput host = engine.hostedInput;
+        if (host == null) {
+            return InputLimits.NONE;
+        }
+        var inputs = new HashSet<>(state.topics());
+        inputs.addAll(engine.topics.externalInputs());
+        host.positions().sync();
+        Position newest = host.positions().nextStep(inputs, null);
+        return new InputLimits(engine::hasPositions, newest == null ? Map.of() : newest.ends(), Map.of());
+    }
+
+    private void follow(TaskGraph graph, GlobalLoading loading, InputLimits first) {
         var task = new StreamTask(setup(), graph);
         long checkedAtMs = engine.clock.nowMs();
         while (true) {
-            ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(engine.settings.pollMs()));
-            for (TopicPartition partition : polled.partitions()) {
+            boolean holds = task.partitions().stream().anyMatch(task::holdsRecords);
+            var polled = consumer.poll(Duration.ofMillis(holds ? HOLDING_POLL_MS : engine.settings.pollMs()));
+            InputLimits limits = Objects.requireNonNullElse(engine.inputLimits, first);
+            for (TopicPartition partition : task.partitions()) {
+                task.limit(partition, limits.of(partition));
                 task.add(partition, polled.records(partition));
             }
             task.step(engine.frontEnd.wallClockMs(), Integer.MAX_VALUE, InputLag.NONE);
             task.flush();
-            task.partitions().forEach(this::publishPosition);
+            consumer.resume(consumer.paused());
+            for (TopicPartition partition : task.partitions()) {
+                publishPosition(partition, task.firstWaitingOffset(partition));
+                if (task.unprocessed(partition) > engine.settings.bufferedRecordsPerPartition()) {
+                    consumer.pause(List.of(partition));
+                }
+            }
             state.onApplied(engine.globalOffsets);
             if (loading.advance(polled)) {
                 loaded.countDown();
@@ -96,9 +125,9 @@ public final class GlobalThread implements AutoCloseable {
         }
     }
 
-    private void publishPosition(TopicPartition partition) {
+    private void publishPosition(TopicPartition partition, long firstHeld) {
         try {
-            engine.globalOffsets.put(partition, consumer.position(partition, Duration.ZERO));
+            engine.globalOffsets.put(partition, firstHeld >= 0 ? firstHeld : consumer.position(partition, Duration.ZERO));
         } catch (TimeoutException unknown) {
             // The consumer is looking up the start of the partition. The previous offset stays true.
         }
@@ -115,6 +144,7 @@ public final class GlobalThread implements AutoCloseable {
             return false; // The next check asks again.
         }
         consumer.assign(all);
+        engine.globalOffsets.forEach(consumer::seek); // The next task lacks the held records.
         return true;
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import java.util.HashSet;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.progress.Backfills;
@@ -38,13 +39,15 @@ public final class InputProgress {
     public boolean drained() throws InterruptedException {
         Set<String> topics = TopicSetup.externalInputs(engine.topics, admin);
         topics.addAll(engine.topics.repartitionTopics());
+        var global = new HashSet<>(engine.topics.globalTopics());
+        global.removeIf(engine::hasPositions); // Those move with the steps, and an instance without tasks takes none.
         Map<TopicPartition, OffsetAndMetadata> committed = committed();
         return !awaitsBackfill(committed)
                 && committed.entrySet().stream()
                         .noneMatch(offset -> topics.contains(offset.getKey().topic())
                                 && OffsetMetadata.awaitsPosition(offset.getValue()))
                 && offsets.hasReached(topics, GroupOffsets.offsetsOf(committed))
-                && offsets.hasReached(engine.topics.globalTopics(), engine.globalOffsets)
+                && offsets.hasReached(global, engine.globalOffsets)
                 && hasReleasedResults(committed);
     }
 

@@ -175,6 +175,9 @@ final class StepDriver {
     private void enter(@Nullable StepRound next) {
         round = next;
         committer.setPace(Committer.Pace.WITHIN_STEP);
+        if (next != null && next.phase() == Phase.READ) {
+            engine.inputLimits = inputs().limitsOf(next);
+        }
         if (next == null || !inputs().globalTablesHaveReached(next)) {
             state = State.WAITING;
             tasks.limit(InputLimits.CLOSED, wasPlain ? Stepping.NONE : Stepping.UNDER_WAY);
@@ -184,11 +187,7 @@ final class StepDriver {
         } else {
             state = State.BEGINNING;
             InputLimits limits = next.phase() == Phase.ROLL_CALL ? InputLimits.CLOSED : inputs().limitsOf(next);
-            if (next.phase() == Phase.READ) {
-                engine.inputLimits = limits;
-                limits = requireNonNull(gate).addTo(limits);
-            }
-            tasks.limit(limits, Stepping.UNDER_WAY);
+            tasks.limit(isIn(Phase.READ) ? requireNonNull(gate).addTo(limits) : limits, Stepping.UNDER_WAY);
         }
     }
 
@@ -306,7 +305,8 @@ final class StepDriver {
             return committer.isFlushing() ? waitMs : Math.min(waitMs, 1); // A rebalance may put the commit off.
         }
         if (state == State.WAITING || (state == State.WORKING && !hasAllTasks())) {
-            return member == null ? waitMs : Math.min(waitMs, sinceRecordsMs() + WAIT_MS_MIN);
+            boolean awaitsGlobalTables = state == State.WAITING && round != null;
+            return member == null ? waitMs : Math.min(waitMs, (awaitsGlobalTables ? 0 : sinceRecordsMs()) + WAIT_MS_MIN);
         }
         if (state != State.DONE
                 || (isBetweenSteps() && hasAllTasks() && inputs().hasPlainTopics() && !tasks.holdRecords())) {

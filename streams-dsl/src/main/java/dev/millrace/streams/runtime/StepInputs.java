@@ -81,22 +81,18 @@ final class StepInputs {
         boolean isInLoop = !Collections.disjoint(indirect, topics.outputs()); // Its jobs would wait for each other.
         stepped = isInLoop
                 ? Set.of()
-                : topics.inputs().stream().filter(this::hasPositions).collect(Collectors.toSet());
-        hasPlainOrigin = hasPlainTopics() || !indirect.stream().allMatch(this::hasPositions);
+                : topics.inputs().stream().filter(engine::hasPositions).collect(Collectors.toSet());
+        hasPlainOrigin = hasPlainTopics() || !indirect.stream().allMatch(engine::hasPositions);
         return awaitsClaim != awaitedBefore || !stepped.equals(steppedBefore);
-    }
-
-    private boolean hasPositions(String topic) {
-        return positions.kindOf(topic) != Positions.Kind.PLAIN;
     }
 
     boolean awaitsClaim() {
         return awaitsClaim;
     }
 
-    /** Returns whether the application takes no steps. A global table alone causes none, since its changes have no results. */
+    /** Returns whether the application takes no steps. */
     boolean isPlain() {
-        return !awaitsClaim && Collections.disjoint(stepped, taskTopics);
+        return !awaitsClaim && stepped.isEmpty();
     }
 
     boolean hasPlainTopics() {
@@ -120,7 +116,7 @@ final class StepInputs {
         return new PlainInputGate(consumer, tasks.runningTasks(), stepped, events);
     }
 
-    /** Returns whether this instance's global tables have the rows of a round. They may have later ones too. */
+    /** Returns whether this instance's global tables have the rows of a round. */
     boolean globalTablesHaveReached(StepRound round) {
         return engine.globalOffsets.entrySet().stream()
                 .allMatch(read -> !stepped.contains(read.getKey().topic())
