@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record Completion(long done, long total) {
 
-    /** Returns nothing while a source has no estimate, and when all records are done. */
+    /** Returns nothing while a source has no estimate, while a part has read nothing, as when it waits for a first load, and when all records are done. */
     public static Optional<Completion> of(Progress progress) {
         List<WorkerProgress.Connector> sources = progress.worker().connectors().stream()
                 .filter(connector -> connector.type() == ConnectorType.SOURCE)
@@ -34,7 +34,8 @@ public record Completion(long done, long total) {
         long lag = progress.graph().parts().stream()
                 .mapToLong(part -> lag(part, written, progress))
                 .reduce(0, Math::max);
-        return remaining + lag == 0 ? Optional.empty() : Optional.of(new Completion(read - lag, read + remaining));
+        boolean isUnread = read > 0 && lag >= read;
+        return remaining + lag == 0 || isUnread ? Optional.empty() : Optional.of(new Completion(read - lag, read + remaining));
     }
 
     /** Returns the records of this run's sources that a part on this worker has yet to read. */

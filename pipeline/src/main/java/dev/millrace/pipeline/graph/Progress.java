@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.graph;
 
+import java.util.Objects;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the figures of a pipeline's parts on one worker. */
 public record Progress(Graph graph, WorkerProgress worker) {
+    /** In a large step, a job's lag may be the only figure that moves: it includes the held results. */
+    private static final long SHOWN_LAG_MIN = 10_000;
 
     /** A failed connector, task or job, with the worker's message. */
     public record Failure(String title, String connector, Problem error) {}
@@ -213,7 +216,12 @@ public record Progress(Graph graph, WorkerProgress worker) {
                     .mapToLong(WorkerProgress.Connector::compared)
                     .sum();
             String comparison = compared == 0 ? "" : String.format(Locale.ROOT, " (comparing %,d rows)", compared);
-            String work = building().contains(part.name()) ? " (building tables and indexes)" : comparison;
+            long lag = worker.jobs().stream()
+                    .filter(task -> graph.name(task.id().connector()).equals(part.name()))
+                    .mapToLong(task -> Objects.requireNonNullElse(task.figures().lag(), 0L))
+                    .sum();
+            String backlog = lag < SHOWN_LAG_MIN ? "" : String.format(Locale.ROOT, " (%,d waiting)", lag);
+            String work = building().contains(part.name()) ? " (building tables and indexes)" : comparison + backlog;
             String state =
                     trouble == null ? work : " (" + trouble.state().name().toLowerCase(Locale.ROOT) + ")";
             line.append(String.format(Locale.ROOT, "%s %,d %s%s · ", part.name(), part.progress(), part.verb(), state));

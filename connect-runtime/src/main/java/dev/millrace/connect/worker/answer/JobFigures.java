@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param failed the records that it has set aside after an error
  * @param droppedWithoutCause replaces {@code dropped} and {@code failed} in a job of Kafka Streams, whose processors
  *     name no cause; null in other jobs
- * @param lag the records in its partitions that it has not processed; null if unknown
+ * @param lag the records in its partitions that it has not processed, and the results that it holds until a step ends; null if unknown
  * @param threads its members in the job's group
  * @param busy whether a thread does anything but wait for records
  * @param warnings the findings that follow from the counters, each with its remedy
