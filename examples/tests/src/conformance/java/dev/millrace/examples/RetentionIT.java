@@ -189,6 +189,21 @@ class RetentionIT {
     }
 
     @Test
+    void the_tables_of_a_mirrored_file_and_of_its_job_get_a_compaction_lag() throws Exception {
+        write("stock.csv", "id,kind\n1,a\n");
+        write("depot.yaml", """
+                name: depot
+                sources: {stock: {path: stock.csv, key: id, mirror: true}}
+                jobs: {kinds: {sql: "SELECT kind, count(*) AS n FROM stock GROUP BY kind"}}
+                """);
+        apply("depot.yaml");
+
+        for (String topic : List.of("stock", "kinds")) {
+            await().until(() -> setting(topic, "min.compaction.lag.ms"), "3600000"::equals);
+        }
+    }
+
+    @Test
     void apply_corrects_earlier_topics_and_parts_report_deleted_records() throws Exception {
         admin.createTopics(List.of(
                         new NewTopic("people", 1, (short) 1),

@@ -109,7 +109,8 @@ public final class Expiry implements AutoCloseable {
     private void round(RunningWorker running) {
         worker.catchUp();
         try (TopicKindClient kinds = running.topicKinds()) {
-            new ExpiryRound(running.cluster(), kinds, Scope.of(worker, ofRun))
+            var positions = running.storage().positionsOf("", running.cluster().client());
+            new ExpiryRound(running.cluster(), kinds, Scope.of(worker, ofRun), positions)
                     .run(clock.millis())
                     .ifPresent(retentionMs ->
                             pauseMs = Math.max(PAUSE_MS_MIN, Math.min(pauseMs, retentionMs / ROUNDS_PER_RETENTION)));

@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.expiry;
 
+import org.jspecify.annotations.Nullable;
+import dev.millrace.rows.position.Positions;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
@@ -26,9 +28,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks once at the topics of a {@link Scope}. It gives those of sources their kind, and makes a table of each whose rows have keys. Of events, it deletes those that the
- * broker's default retention would have deleted, as far as all sinks and jobs have read them. A failure keeps the records.
+ * broker's default retention would have deleted, as far as all sinks and jobs have read them. A failure keeps the records. Tables with positions get a compaction lag.
  */
-record ExpiryRound(ClusterAdmin cluster, TopicKindClient kinds, Scope scope) {
+record ExpiryRound(ClusterAdmin cluster, TopicKindClient kinds, Scope scope, @Nullable Positions positions) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryRound.class);
 
@@ -57,6 +59,9 @@ record ExpiryRound(ClusterAdmin cluster, TopicKindClient kinds, Scope scope) {
             if (wanted.isPresent() && !wanted.equals(present)) {
                 kinds.change(topic, wanted.get());
                 LOG.info("Changed topic {} to {}", topic, wanted.get().effect());
+            }
+            if (wanted.equals(Optional.of(TopicKind.TABLE)) && positions != null && positions.kindOf(topic) != Positions.Kind.PLAIN) {
+                kinds.delayCompaction(topic, settings);
             }
             return wanted.filter(TopicKind::expires).isPresent();
         } catch (KafkaException e) {

@@ -25,6 +25,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /** Reads and changes the {@link TopicKind} of topics. Not thread-safe. */
 public final class TopicKindClient implements AutoCloseable {
+    /** A reader needs each version of a row to end its steps at positions. It may lag by this hour. */
+    public static final String COMPACTION_LAG_MS = "3600000";
 
     /** The records that are looked at for keys, at each end of a topic. */
     private static final int SAMPLE = 100;
@@ -134,8 +136,20 @@ public final class TopicKindClient implements AutoCloseable {
                         new ConfigEntry(name, kind.config().get(name)),
                         kind.config().containsKey(name) ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE))
                 .toList();
+        alter(topic, changes);
+    }
+
+    private void alter(String topic, List<AlterConfigOp> changes) {
         Futures.get(
                 admin.incrementalAlterConfigs(Map.of(resource(topic), changes)).all(), "change topic " + topic);
+    }
+
+    /** Keeps compaction from replacing the rows of a position that still holds, unless the topic has a lag of its own. */
+    public void delayCompaction(String topic, Settings present) {
+        String lag = TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG;
+        if (!present.own().containsKey(lag) && !present.own().containsKey(TopicConfig.MAX_COMPACTION_LAG_MS_CONFIG)) {
+            alter(topic, List.of(new AlterConfigOp(new ConfigEntry(lag, COMPACTION_LAG_MS), AlterConfigOp.OpType.SET)));
+        }
     }
 
     private static ConfigResource resource(String topic) {

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -30,9 +31,6 @@ import org.apache.kafka.common.config.TopicConfig;
 final class TopicKindRules {
 
     private static final String CREATION = TopicCreationRules.PREFIX + "default.";
-
-    /** A sink needs each version of a mirror's rows to write whole transactions. It may lag by this hour. */
-    private static final String MIRROR_COMPACTION_LAG_MS = "3600000";
 
     /** The kind is decided when all readers are known. */
     private record Written(Topics topics, Supplier<TopicKind> kind) {}
@@ -128,7 +126,7 @@ final class TopicKindRules {
             if (TopicKind.isOpenIn(config)) {
                 kindOf(name).ifPresent(kind -> config.putAll(kind.config()));
                 if (mirrored.stream().anyMatch(each -> each.includes(name))) {
-                    config.putIfAbsent(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, MIRROR_COMPACTION_LAG_MS);
+                    config.putIfAbsent(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, TopicKindClient.COMPACTION_LAG_MS);
                 }
             } else if (readAgain.contains(name)) {
                 config.putIfAbsent(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
@@ -169,7 +167,7 @@ final class TopicKindRules {
         source.set(ShortForm.PARTITIONS, "-1");
         source.set(CREATION + "replication.factor", "-1");
         if (Mirror.isEnabled(source.config())) {
-            source.set(CREATION + TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, MIRROR_COMPACTION_LAG_MS);
+            source.set(CREATION + TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, TopicKindClient.COMPACTION_LAG_MS);
         }
         source.topicConfig().forEach((name, value) -> source.set(CREATION + name, value));
         if (TopicKind.isOpenIn(ConnectorDefinition.withPrefix(CREATION, source.config()))) {
