@@ -1,5 +1,7 @@
 package dev.millrace.streams.runtime;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import dev.millrace.rows.position.Positions;
 import dev.millrace.streams.lockstep.StepLeader;
 import dev.millrace.streams.lockstep.StepMember;
@@ -25,6 +27,8 @@ import org.apache.kafka.common.errors.InterruptException;
 
 /** Knows which inputs of a hosted application have positions, and makes a thread's {@link StepMember}s. The stream thread only. */
 final class StepInputs {
+    private static final Logger LOG = LoggerFactory.getLogger(StepInputs.class);
+
     final StepTopics topics;
 
     private final Engine engine;
@@ -37,6 +41,7 @@ final class StepInputs {
     private Set<String> stepped = Set.of();
     private boolean hasPlainOrigin;
     private boolean awaitsClaim = true;
+    private boolean hasWarned;
     private long version;
 
     /** Asks the brokers. Call it again after each assignment. */
@@ -79,9 +84,16 @@ final class StepInputs {
         awaitsClaim = known.isEmpty();
         Set<String> indirect = known.orElse(Set.of());
         boolean isInLoop = !Collections.disjoint(indirect, topics.outputs()); // Its jobs would wait for each other.
-        stepped = isInLoop
-                ? Set.of()
-                : topics.inputs().stream().filter(engine::hasPositions).collect(Collectors.toSet());
+        stepped = topics.inputs().stream().filter(engine::hasPositions).collect(Collectors.toSet());
+        if (!hasWarned && !stepped.isEmpty() && (isInLoop || !engine.settings.exactlyOnce())) {
+            hasWarned = true;
+            LOG.warn(
+                    "Results may show a state that the mirrored source never had, {}.",
+                    isInLoop
+                            ? "since jobs read each other in a loop: make one job of them"
+                            : "since a crash repeats records: set processing.guarantee to exactly_once_v2");
+        }
+        stepped = isInLoop ? Set.of() : stepped;
         hasPlainOrigin = hasPlainTopics() || !indirect.stream().allMatch(engine::hasPositions);
         return awaitsClaim != awaitedBefore || !stepped.equals(steppedBefore);
     }
