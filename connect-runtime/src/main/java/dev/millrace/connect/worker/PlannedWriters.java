@@ -59,9 +59,8 @@ record PlannedWriters(
                         isMirror,
                         topics.getOrDefault(name, List.of()),
                         positions::notes,
-                        () -> !startsLater
-                                && positions.awaitsClaimOf(name)
-                                && order.isBehind(name), () -> !startsLater && order.isCatchingUp(name)));
+                        () -> !startsLater && positions.awaitsClaimOf(name) && order.isBehind(name),
+                        () -> !startsLater && order.isCatchingUp(name)));
             }
         }
         return writers;

@@ -1,7 +1,5 @@
 package dev.millrace.pipeline.expiry;
 
-import org.jspecify.annotations.Nullable;
-import dev.millrace.rows.position.Positions;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
@@ -9,6 +7,7 @@ import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.rows.position.Positions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,11 @@ import org.slf4j.LoggerFactory;
  * Looks once at the topics of a {@link Scope}. It gives those of sources their kind, and makes a table of each whose rows have keys. Of events, it deletes those that the
  * broker's default retention would have deleted, as far as all sinks and jobs have read them. A failure keeps the records. Tables with positions get a compaction lag.
  */
-record ExpiryRound(ClusterAdmin cluster, TopicKindClient kinds, Scope scope, @Nullable Positions positions) {
+record ExpiryRound(
+        ClusterAdmin cluster,
+        TopicKindClient kinds,
+        Scope scope,
+        @Nullable Positions positions) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryRound.class);
 
@@ -60,7 +64,9 @@ record ExpiryRound(ClusterAdmin cluster, TopicKindClient kinds, Scope scope, @Nu
                 kinds.change(topic, wanted.get());
                 LOG.info("Changed topic {} to {}", topic, wanted.get().effect());
             }
-            if (wanted.equals(Optional.of(TopicKind.TABLE)) && positions != null && positions.kindOf(topic) != Positions.Kind.PLAIN) {
+            if (wanted.equals(Optional.of(TopicKind.TABLE))
+                    && positions != null
+                    && positions.kindOf(topic) != Positions.Kind.PLAIN) {
                 kinds.delayCompaction(topic, settings);
             }
             return wanted.filter(TopicKind::expires).isPresent();

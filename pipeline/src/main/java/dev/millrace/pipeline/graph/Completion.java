@@ -35,7 +35,9 @@ public record Completion(long done, long total) {
                 .mapToLong(part -> lag(part, written, progress))
                 .reduce(0, Math::max);
         boolean isUnread = read > 0 && lag >= read;
-        return remaining + lag == 0 || isUnread ? Optional.empty() : Optional.of(new Completion(read - lag, read + remaining));
+        return remaining + lag == 0 || isUnread
+                ? Optional.empty()
+                : Optional.of(new Completion(read - lag, read + remaining));
     }
 
     /** Returns the records of this run's sources that a part on this worker has yet to read. */

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.graph;
 
-import java.util.Objects;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -14,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;

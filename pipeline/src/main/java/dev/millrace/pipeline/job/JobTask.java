@@ -97,7 +97,8 @@ public final class JobTask extends AbstractJobTask {
         JobOrigins origins = worker.origins(built.config(), topics.inputs(), topics.outputs());
         return origins == null
                 ? null
-                : new HostedInput(origins.positions(), origins.mayFollowMirror(), origins::indirectTopics, origins::isOutdated);
+                : new HostedInput(
+                        origins.positions(), origins.mayFollowMirror(), origins::indirectTopics, origins::isOutdated);
     }
 
     private StreamsApplication application() {

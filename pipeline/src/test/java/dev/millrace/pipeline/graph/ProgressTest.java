@@ -1,10 +1,10 @@
 package dev.millrace.pipeline.graph;
 
-import dev.millrace.connect.worker.answer.JobFigures;
-import dev.millrace.connect.plan.TaskId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -44,9 +44,33 @@ class ProgressTest {
     void shows_the_results_that_a_job_holds() {
         var counts = new WorkerProgress.Counts(0, 0, 0, 0, Map.of(), Map.of());
         var job = new WorkerProgress.Connector(
-                "view", ConnectorType.JOB, RunState.RUNNING, true, null, counts, List.of(), Set.of(), -1, null, 0, 0, false, 0);
+                "view",
+                ConnectorType.JOB,
+                RunState.RUNNING,
+                true,
+                null,
+                counts,
+                List.of(),
+                Set.of(),
+                -1,
+                null,
+                0,
+                0,
+                false,
+                0);
         var figures = new JobFigures(
-                JobFigures.Phase.PROCESSING, List.of(), 1, 0, 1, JobFigures.NONE.dropped(), 0, null, 50_000L, 1, true, List.of());
+                JobFigures.Phase.PROCESSING,
+                List.of(),
+                1,
+                0,
+                1,
+                JobFigures.NONE.dropped(),
+                0,
+                null,
+                50_000L,
+                1,
+                true,
+                List.of());
         var task = new WorkerProgress.Task(new TaskId("view", 0), RunState.RUNNING, 0, 0, false, false, figures, null);
         var progress = new Progress(
                 new Graph("p", List.of(), new Pipeline.Errors(false, List.of())),

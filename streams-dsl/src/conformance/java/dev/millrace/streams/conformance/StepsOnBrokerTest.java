@@ -213,8 +213,10 @@ class StepsOnBrokerTest {
 
     private StreamsApplication start(Instances instances, String name) {
         StreamsApplication application = instances.create(name);
-        application.setHosting(
-                new Hosting(null, null, new HostedInput(positions, true, () -> Optional.ofNullable(indirectTopics), position -> false)));
+        application.setHosting(new Hosting(
+                null,
+                null,
+                new HostedInput(positions, true, () -> Optional.ofNullable(indirectTopics), position -> false)));
         application.start();
         return application;
     }

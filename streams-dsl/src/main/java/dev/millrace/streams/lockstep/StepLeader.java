@@ -1,6 +1,5 @@
 package dev.millrace.streams.lockstep;
 
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.position.Position;
@@ -11,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
@@ -58,7 +58,8 @@ public final class StepLeader {
             StepTopics topics,
             String term,
             Set<String> tasks,
-            Supplier<Map<TopicPartition, Long>> internalLookup, Predicate<Position> isOutdated) {
+            Supplier<Map<TopicPartition, Long>> internalLookup,
+            Predicate<Position> isOutdated) {
         this.positions = positions;
         this.topics = topics;
         this.tasks = tasks;

@@ -274,7 +274,9 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public long changesAwaitingPosition() {
-        return operators.values().stream().mapToLong(Operator::changesAwaitingPosition).sum();
+        return operators.values().stream()
+                .mapToLong(Operator::changesAwaitingPosition)
+                .sum();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.rows.position.Position;
-import java.util.Objects;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.Counters;
@@ -15,11 +14,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -127,7 +126,8 @@ public final class GlobalThread implements AutoCloseable {
 
     private void publishPosition(TopicPartition partition, long firstHeld) {
         try {
-            engine.globalOffsets.put(partition, firstHeld >= 0 ? firstHeld : consumer.position(partition, Duration.ZERO));
+            engine.globalOffsets.put(
+                    partition, firstHeld >= 0 ? firstHeld : consumer.position(partition, Duration.ZERO));
         } catch (TimeoutException unknown) {
             // The consumer is looking up the start of the partition. The previous offset stays true.
         }

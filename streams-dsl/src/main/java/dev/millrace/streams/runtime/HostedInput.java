@@ -1,10 +1,10 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.rows.position.Position;
-import java.util.function.Predicate;
 import dev.millrace.rows.position.Positions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -15,4 +15,7 @@ import java.util.function.Supplier;
  * @param isOutdated tells whether a position may lack changes that the sources had at the start. Any thread
  */
 public record HostedInput(
-        Positions positions, boolean mayFollowMirror, Supplier<Optional<Set<String>>> indirectTopics, Predicate<Position> isOutdated) {}
+        Positions positions,
+        boolean mayFollowMirror,
+        Supplier<Optional<Set<String>>> indirectTopics,
+        Predicate<Position> isOutdated) {}

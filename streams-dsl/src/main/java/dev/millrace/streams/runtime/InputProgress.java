@@ -1,11 +1,11 @@
 package dev.millrace.streams.runtime;
 
-import java.util.HashSet;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.progress.Backfills;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.process.progress.WatermarkTracker;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;

@@ -306,7 +306,9 @@ final class StepDriver {
         }
         if (state == State.WAITING || (state == State.WORKING && !hasAllTasks())) {
             boolean awaitsGlobalTables = state == State.WAITING && round != null;
-            return member == null ? waitMs : Math.min(waitMs, (awaitsGlobalTables ? 0 : sinceRecordsMs()) + WAIT_MS_MIN);
+            return member == null
+                    ? waitMs
+                    : Math.min(waitMs, (awaitsGlobalTables ? 0 : sinceRecordsMs()) + WAIT_MS_MIN);
         }
         if (state != State.DONE
                 || (isBetweenSteps() && hasAllTasks() && inputs().hasPlainTopics() && !tasks.holdRecords())) {

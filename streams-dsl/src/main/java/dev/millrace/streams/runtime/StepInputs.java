@@ -1,7 +1,5 @@
 package dev.millrace.streams.runtime;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import dev.millrace.rows.position.Positions;
 import dev.millrace.streams.lockstep.StepLeader;
 import dev.millrace.streams.lockstep.StepMember;
@@ -24,6 +22,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Knows which inputs of a hosted application have positions, and makes a thread's {@link StepMember}s. The stream thread only. */
 final class StepInputs {
@@ -152,7 +152,12 @@ final class StepInputs {
         if (isLeader(tasks)) {
             partitions = offsets.partitions(taskTopics);
             leader = new StepLeader(
-                    positions, topics, id, names(partitions.stream().map(engine::taskOf)), this::internalEnds, host.isOutdated());
+                    positions,
+                    topics,
+                    id,
+                    names(partitions.stream().map(engine::taskOf)),
+                    this::internalEnds,
+                    host.isOutdated());
         }
         positions.sync();
         return new StepMember(positions, id, names(tasks.runningTasks().stream().map(StreamTask::id)), leader);

@@ -42,7 +42,10 @@ class StepMemberTest {
     void a_thread_with_all_tasks_posts_only_its_roll_call() {
         var positions = new FakePositions(Map::of);
         var member = new StepMember(
-                positions, "only", ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
+                positions,
+                "only",
+                ALL_TASKS,
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
         for (int turn = 0; turn < 10; turn++) {
             positions.reach(at(turn));
             member.update(0);
@@ -59,7 +62,10 @@ class StepMemberTest {
     void a_position_with_a_failing_row_is_skipped_only_if_it_is_outdated() {
         var positions = new FakePositions(Map::of);
         var member = new StepMember(
-                positions, "only", ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
+                positions,
+                "only",
+                ALL_TASKS,
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
         for (int turn = 0; turn < 10; turn++) {
             positions.reach(at(turn < 5 ? 1 : 2));
             member.update(0);
@@ -73,7 +79,10 @@ class StepMemberTest {
     void an_end_is_not_announced_again_after_its_topic_has_lost_its_records() {
         var positions = new FakePositions(() -> Map.of(topic(TASKS), 0L));
         var member = new StepMember(
-                positions, "only", ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
+                positions,
+                "only",
+                ALL_TASKS,
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
         positions.reach(at(7));
         for (int turn = 0; turn < 5; turn++) {
             member.update(0);
@@ -192,7 +201,12 @@ class StepMemberTest {
             String id = "member " + job.members++;
             StepLeader leader = tasks.contains(0)
                     ? new StepLeader(
-                            this, TOPICS, id, ALL_TASKS, () -> Map.of(topic(1), job.ends[1], topic(2), job.ends[2]), position -> false)
+                            this,
+                            TOPICS,
+                            id,
+                            ALL_TASKS,
+                            () -> Map.of(topic(1), job.ends[1], topic(2), job.ends[2]),
+                            position -> false)
                     : null;
             member =
                     new StepMember(this, id, tasks.stream().map(String::valueOf).collect(Collectors.toSet()), leader);

@@ -1,9 +1,9 @@
 package dev.millrace.connect.worker.job;
 
-import dev.millrace.rows.position.Position;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.job.JobOrigins;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.Collections;
 import java.util.HashSet;
@@ -34,7 +34,8 @@ public final class PlannedOrigins implements JobOrigins {
             boolean isMirror,
             List<String> topics,
             Supplier<Map<String, Positions.Note>> notes,
-            BooleanSupplier isAwaited, BooleanSupplier isCatchingUp) {
+            BooleanSupplier isAwaited,
+            BooleanSupplier isCatchingUp) {
         boolean writesOneOf(Set<String> read) {
             return read.stream().anyMatch(topic -> ClaimRules.covers(topics, topic));
         }

@@ -20,7 +20,8 @@ class PlannedOriginsTest {
                 false,
                 List.of(output),
                 () -> inputs == null ? Map.of() : Map.of("inputs", new Positions.Note(0, inputs)),
-                () -> isAwaited, () -> false);
+                () -> isAwaited,
+                () -> false);
     }
 
     private static Set<String> search(PlannedOrigins.Writer... writers) {

@@ -1,9 +1,9 @@
 package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.record.stored.StoredRows;
-import java.util.Objects;
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The change of a result's key, from the row that its topic has. Null is no row. */

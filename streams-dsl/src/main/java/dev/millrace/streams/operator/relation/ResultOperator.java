@@ -130,7 +130,8 @@ final class ResultOperator extends RelationOperator {
 
     @Override
     public long changesAwaitingPosition() {
-        return Math.max(stored == null ? 0 : stored.size(), !hadPosition && context.stepping() != Stepping.NONE ? 1 : 0);
+        return Math.max(
+                stored == null ? 0 : stored.size(), !hadPosition && context.stepping() != Stepping.NONE ? 1 : 0);
     }
 
     @Override

@@ -98,7 +98,8 @@ final class StoredChanges {
         mayHaveRemovals &= context.stepping() != Stepping.NONE;
         byte[] from = Member.concat(prefix, mayHaveRemovals ? nextRemoval : new byte[] {0});
         var open = new PriorityQueue<Block>();
-        try (Cursor rows = store.scan(new KeyRange(from, KeyRange.withPrefix(prefix).to()), true)) {
+        try (Cursor rows =
+                store.scan(new KeyRange(from, KeyRange.withPrefix(prefix).to()), true)) {
             long newest = take(rows.next(), open);
             for (long bytes = 0; bytes < FLUSH_BYTES && !open.isEmpty(); ) {
                 byte[] key = open.element().firstKey();
@@ -135,7 +136,8 @@ final class StoredChanges {
             // Two large rows may not fit into one record of the changelog.
             append(key, new ResultChange(change.key(), change.before(), null, change.timestampMs()));
             endBlock();
-            entry = new Entry(key, new ResultChange(change.key(), null, change.after(), change.timestampMs()).toBytes());
+            entry = new Entry(
+                    key, new ResultChange(change.key(), null, change.after(), change.timestampMs()).toBytes());
         }
         unwritten.add(entry);
         unwrittenBytes += key.length + entry.change().length;

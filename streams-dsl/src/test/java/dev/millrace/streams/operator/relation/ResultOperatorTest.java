@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator.relation;
 
-import java.util.HashMap;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,10 +23,12 @@ import dev.millrace.streams.stage.Relation;
 import dev.millrace.streams.state.table.GlobalStore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -106,7 +106,8 @@ class ResultOperatorTest {
         for (int round = 1; round <= 60; round++) {
             for (int change = 0; change < 300; change++) {
                 int key = random.nextInt(1_000);
-                String text = random.nextInt(4) == 0 ? null : "ab".repeat((key % 3 == 0 ? 5_000 : 1) + random.nextInt(2));
+                String text =
+                        random.nextInt(4) == 0 ? null : "ab".repeat((key % 3 == 0 ? 5_000 : 1) + random.nextInt(2));
                 put(key, text);
                 table.put("" + key, "" + text);
             }
@@ -119,7 +120,8 @@ class ResultOperatorTest {
             }
         }
 
-        assertThat(table).allSatisfy((key, text) -> assertThat("" + sent.get(key)).isEqualTo(text));
+        assertThat(table)
+                .allSatisfy((key, text) -> assertThat("" + sent.get(key)).isEqualTo(text));
     }
 
     @Test
