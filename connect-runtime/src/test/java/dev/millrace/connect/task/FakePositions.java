@@ -82,9 +82,7 @@ public final class FakePositions implements Positions {
     }
 
     @Override
-    public void post(String name, String text) {
-        throw new AssertionError("for jobs only");
-    }
+    public void post(String name, String text) {}
 
     @Override
     public Map<String, Note> notes() {

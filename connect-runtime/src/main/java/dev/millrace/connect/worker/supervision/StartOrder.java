@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.storage.PlanStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Starts a task when the connectors in its {@link StartAfter} have caught up, on any worker. A task has caught up for as long as its
@@ -34,9 +35,12 @@ public record StartOrder(PlanStore plan, ActivityStore activities) {
 
     /** Returns whether a connector with one task is behind, and neither paused, failed nor in trouble. */
     public boolean isCatchingUp(String name) {
-        Activity task = activities.of(new WorkId(name, 0));
-        boolean isHalted = task.state() == RunState.PAUSED || task.state() == RunState.FAILED;
-        return isBehind(name) && !isHalted && task.trouble() == null;
+        return isBehind(name)
+                && Stream.of(WorkId.of(name), new WorkId(name, 0))
+                        .map(activities::of)
+                        .noneMatch(part -> part.state() == RunState.PAUSED
+                                || part.state() == RunState.FAILED
+                                || part.trouble() != null);
     }
 
     public boolean isBehind(String name) {

@@ -2,10 +2,14 @@ package dev.millrace.connect.worker.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.task.FakePositions;
+import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** A job reads the topic "in", and writes "out". */
@@ -43,5 +47,27 @@ class PlannedOriginsTest {
         assertThat(search(mirror("shop.*", true), job("events", "in", true))).containsOnly("events");
         assertThat(search(mirror("shop.*", false), job("shop.a,out", "in", true)))
                 .contains("out");
+    }
+
+    @Test
+    void a_position_is_outdated_until_it_has_the_ends_at_which_the_mirror_has_caught_up() {
+        var positions = new FakePositions();
+        var isCatchingUp = new AtomicBoolean(true);
+        var mirror = new PlannedOrigins.Writer(true, List.of("in"), Map::of, () -> false, isCatchingUp::get);
+        var origins = new PlannedOrigins(positions, Set.of("in"), Set.of("out"), () -> List.of(mirror));
+        positions.ends = at(1).ends();
+        assertThat(origins.isOutdated(at(1))).isTrue();
+
+        positions.ends = at(2).ends();
+        isCatchingUp.set(false);
+        assertThat(origins.isOutdated(at(1))).isTrue();
+
+        positions.ends = at(3).ends();
+        assertThat(origins.isOutdated(at(2))).isFalse();
+    }
+
+    private static Position at(long end) {
+        var ends = Map.of(new TopicPartition("in", 0), end);
+        return new Position(end, ends, ends);
     }
 }
