@@ -9,6 +9,7 @@ import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,6 +36,12 @@ public final class MirrorOutbox implements MirrorOutput {
 
     private static final int GROUPS_PER_MS = 1_000;
 
+    /**
+     * Apache Kafka answers a commit before it has written the markers, and holds a transaction that begins meanwhile for this long. So the
+     * mirror pauses for a quarter of the usual time of its commits, which rounds to nothing where they are quick.
+     */
+    private static final long BROKER_BACKOFF_MS = 20;
+
     private sealed interface Change {}
 
     private record Row(SourceRecord origin, ProducerRecord<byte[], byte[]> record) implements Change {}
@@ -47,6 +54,7 @@ public final class MirrorOutbox implements MirrorOutput {
     private final TaskCounters counters;
     private final MirrorOffsets offsets;
     private final @Nullable MirrorPositions positions;
+    private final InstantSource clock;
     private final Queue<Change> changes = new ArrayDeque<>();
     private final Set<String> uncommittedTopics = new HashSet<>();
     private @Nullable Map<String, ?> lastOffset;
@@ -54,6 +62,8 @@ public final class MirrorOutbox implements MirrorOutput {
     private long lastGroup;
     private long transactionStartMs;
     private boolean mustCommit;
+    private double usualCommitMs;
+    private long pauseMs;
 
     public MirrorOutbox(
             ExactlyOnceDelivery delivery,
@@ -61,13 +71,15 @@ public final class MirrorOutbox implements MirrorOutput {
             TopicsInUse topicsInUse,
             TaskCounters counters,
             MirrorOffsets offsets,
-            @Nullable MirrorPositions positions) {
+            @Nullable MirrorPositions positions,
+            InstantSource clock) {
         this.delivery = delivery;
         this.topics = topics;
         this.topicsInUse = topicsInUse;
         this.counters = counters;
         this.offsets = offsets;
         this.positions = positions;
+        this.clock = clock;
     }
 
     MirrorOffsets offsets() {
@@ -155,8 +167,9 @@ public final class MirrorOutbox implements MirrorOutput {
         return changes.isEmpty();
     }
 
-    /** Sends the changes, and commits if that is due. Those that the producer can't take now stay. */
-    void send(long nowMs, MirrorPositions.Completeness completeness) {
+    /** Sends the changes, and commits if that is due. Those that the producer can't take now stay. Returns the pause before further ones. */
+    long send(long nowMs, MirrorPositions.Completeness completeness) {
+        pauseMs = 0;
         counters.vitals().onCall(Vitals.Call.BROKERS);
         lastGroup = Math.max(lastGroup, nowMs * GROUPS_PER_MS);
         if (delivery.uncommitted() == 0) {
@@ -176,13 +189,19 @@ public final class MirrorOutbox implements MirrorOutput {
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             counters.waitAfter(Failures.problem(e));
         }
+        return pauseMs;
     }
 
     private void commitNow(long nowMs, MirrorPositions.Completeness completeness) {
         if (positions != null && !uncommittedTopics.isEmpty()) {
             positions.beforeCommit(completeness);
         }
+        long startMs = clock.millis();
         delivery.batchEnded(nowMs);
+        if (!uncommittedTopics.isEmpty()) {
+            usualCommitMs += (Math.min(BROKER_BACKOFF_MS, Math.abs(clock.millis() - startMs)) - usualCommitMs) / 10;
+            pauseMs = (long) usualCommitMs / 4;
+        }
         offsets.onCommit();
         uncommittedTopics.clear();
         mustCommit = false;

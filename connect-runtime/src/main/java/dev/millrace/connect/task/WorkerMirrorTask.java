@@ -81,13 +81,13 @@ public final class WorkerMirrorTask implements WorkerTask {
             work(nowMs);
         }
         boolean rests = !works && outbox.isEmpty();
-        outbox.send(nowMs, completeness());
+        long pauseMs = outbox.send(nowMs, completeness());
         if (relay != null && relay.hasCaughtUp()) {
             hasBeenEqual = true;
             showIdle(outbox.isCommitted());
         }
         if (!rests) {
-            return outbox.isEmpty() ? 0 : SEND_RETRY_MS;
+            return outbox.isEmpty() ? pauseMs : SEND_RETRY_MS;
         }
         if (isEqual) {
             showIdle(true);

@@ -146,7 +146,8 @@ record SourceFactory(
                                     services.topicsInUse(owner.task()),
                                     thread.counters(),
                                     stored,
-                                    mirrorPositions(owner, held, source, stored)),
+                                    mirrorPositions(owner, held, source, stored),
+                                    InstantSource.system()),
                             mirrorWork(owner, held),
                             Long.toHexString(clock.millis())));
         }

@@ -42,6 +42,9 @@ public final class Clients {
      */
     private static final long RETRY_BACKOFF_MS = 20;
 
+    /** Steps follow each other closely, and Apache Kafka refuses a transaction's offsets until it has written the markers of the one before. */
+    private static final long STEP_RETRY_BACKOFF_MS = 4;
+
     /** A partition that is resumed waits for the running fetch of the others. Kafka's default is 500. */
     private static final int FETCH_WAIT_MS_MAX = 100;
 
@@ -223,7 +226,9 @@ public final class Clients {
 
     Producer<byte[], byte[]> producer(int thread, TransactionTimeout timeout) {
         Map<String, Object> config = given(settings, ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
-        config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
+        config.putIfAbsent(
+                CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG,
+                mayFollowMirror ? STEP_RETRY_BACKOFF_MS : RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
         manyTopics.addDefaults(config, BATCH_BYTES);
         config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
