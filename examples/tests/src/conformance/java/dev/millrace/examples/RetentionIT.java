@@ -190,11 +190,16 @@ class RetentionIT {
 
     @Test
     void the_tables_of_a_mirrored_file_and_of_its_job_get_a_compaction_lag() throws Exception {
-        write("stock.csv", "id,kind\n1,a\n");
+        write("stock.csv", "id,country\n1,NO\n");
+        write(
+                "Stock.java",
+                COUNT.replace("Count", "Stock")
+                        .replace("crm.customers", "stock")
+                        .replace("countries", "kinds"));
         write("depot.yaml", """
                 name: depot
                 sources: {stock: {path: stock.csv, key: id, mirror: true}}
-                jobs: {kinds: {sql: "SELECT kind, count(*) AS n FROM stock GROUP BY kind"}}
+                jobs: {kinds: {source: Stock.java}}
                 """);
         apply("depot.yaml");
 
