@@ -75,6 +75,7 @@ public final class PositionStore implements StorageLog.Reader {
 
     final String topic;
     final PositionImage image;
+    volatile CompletableFuture<?> lastWrite = CompletableFuture.allOf();
     private final PlanStore plan;
     private final StatusStore statuses;
     private final @Nullable String workerId;
@@ -197,7 +198,9 @@ public final class PositionStore implements StorageLog.Reader {
         if (record instanceof Announcement announcement) {
             kind = announcement.base() == null ? ALL_ENDS : CHANGED_ENDS;
         }
-        return append(new Key(connector, kind), record);
+        var written = append(new Key(connector, kind), record);
+        lastWrite = written;
+        return written;
     }
 
     private CompletableFuture<RecordMetadata> append(Key key, @Nullable PositionRecord value) {

@@ -45,6 +45,7 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
 
     @Override
     public void sync() {
+        Futures.get(store.lastWrite.handle((written, logged) -> true), "write topic " + store.topic);
         storage.log().readToEndNow(store.topic);
     }
 
