@@ -9,12 +9,12 @@ import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -36,12 +36,6 @@ public final class MirrorOutbox implements MirrorOutput {
 
     private static final int GROUPS_PER_MS = 1_000;
 
-    /**
-     * Apache Kafka answers a commit before it has written the markers, and holds a transaction that begins meanwhile for this long. So the
-     * mirror pauses for a quarter of the usual time of its commits, which rounds to nothing where they are quick.
-     */
-    private static final long BROKER_BACKOFF_MS = 20;
-
     private sealed interface Change {}
 
     private record Row(SourceRecord origin, ProducerRecord<byte[], byte[]> record) implements Change {}
@@ -54,7 +48,10 @@ public final class MirrorOutbox implements MirrorOutput {
     private final TaskCounters counters;
     private final MirrorOffsets offsets;
     private final @Nullable MirrorPositions positions;
-    private final InstantSource clock;
+
+    /** Runs a commit of records, and returns the pause that the brokers need after it. */
+    private final ToLongFunction<Runnable> pacing;
+
     private final Queue<Change> changes = new ArrayDeque<>();
     private final Set<String> uncommittedTopics = new HashSet<>();
     private @Nullable Map<String, ?> lastOffset;
@@ -62,7 +59,6 @@ public final class MirrorOutbox implements MirrorOutput {
     private long lastGroup;
     private long transactionStartMs;
     private boolean mustCommit;
-    private double usualCommitMs;
     private long pauseMs;
 
     public MirrorOutbox(
@@ -72,14 +68,14 @@ public final class MirrorOutbox implements MirrorOutput {
             TaskCounters counters,
             MirrorOffsets offsets,
             @Nullable MirrorPositions positions,
-            InstantSource clock) {
+            ToLongFunction<Runnable> pacing) {
         this.delivery = delivery;
         this.topics = topics;
         this.topicsInUse = topicsInUse;
         this.counters = counters;
         this.offsets = offsets;
         this.positions = positions;
-        this.clock = clock;
+        this.pacing = pacing;
     }
 
     MirrorOffsets offsets() {
@@ -196,11 +192,10 @@ public final class MirrorOutbox implements MirrorOutput {
         if (positions != null && !uncommittedTopics.isEmpty()) {
             positions.beforeCommit(completeness);
         }
-        long startMs = clock.millis();
-        delivery.batchEnded(nowMs);
-        if (!uncommittedTopics.isEmpty()) {
-            usualCommitMs += (Math.min(BROKER_BACKOFF_MS, Math.abs(clock.millis() - startMs)) - usualCommitMs) / 10;
-            pauseMs = (long) usualCommitMs / 4;
+        if (uncommittedTopics.isEmpty()) {
+            delivery.batchEnded(nowMs);
+        } else {
+            pauseMs = pacing.applyAsLong(() -> delivery.batchEnded(nowMs));
         }
         offsets.onCommit();
         uncommittedTopics.clear();

@@ -147,7 +147,7 @@ record SourceFactory(
                                     thread.counters(),
                                     stored,
                                     mirrorPositions(owner, held, source, stored),
-                                    InstantSource.system()),
+                                    new CommitPacing(InstantSource.system())::pauseMsAfter),
                             mirrorWork(owner, held),
                             Long.toHexString(clock.millis())));
         }
