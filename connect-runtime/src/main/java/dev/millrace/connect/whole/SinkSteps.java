@@ -50,6 +50,9 @@ public final class SinkSteps {
     /** Limits the delay of other topics while records wait for their position. */
     private static final long WAIT_MS_MAX = 10;
 
+    /** After so many such waits, the task waits in its polls. A consumer whose polls never wait may not get through a rebalance. */
+    private static final int WAITS_MAX = 50;
+
     /** A step that gets no records for this long is rolled back, since a task that has lost its brokers keeps its successor's rows locked. */
     private static final long SILENCE_MS_MAX = 30_000;
 
@@ -93,6 +96,7 @@ public final class SinkSteps {
 
     private long plainUntilMs;
     private boolean hasMore;
+    private long waits;
     private long openedMs;
     private long progressMs;
     private long silentSinceMs = NEVER;
@@ -150,7 +154,11 @@ public final class SinkSteps {
     public long awaitPosition(long timeoutMs) {
         long waitMs = Math.min(timeoutMs, WAIT_MS_MAX);
         if (phase != Phase.IDLE || !lanes.isHolding()) {
+            waits = 0;
             return phase == Phase.STREAMING ? waitMs : timeoutMs;
+        }
+        if (++waits > WAITS_MAX) {
+            return waitMs;
         }
         boolean mayHavePlainRecords =
                 silentSinceMs == NEVER && !whole.plainPartitions().isEmpty();
@@ -371,6 +379,7 @@ public final class SinkSteps {
         host.hold(Set.of());
         scratch.close();
         step = null;
+        waits = 0;
         enter(Phase.IDLE, Goal.NONE);
         goals.invalidate();
         hasMore = lanes.isHolding();
