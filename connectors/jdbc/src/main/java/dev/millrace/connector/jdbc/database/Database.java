@@ -245,7 +245,7 @@ public final class Database implements AutoCloseable {
 
     /** Marks the work that creates or adopts a table. See {@link #createTablesIn}. */
     public void setCreatingTable(boolean isCreating) {
-        isCreatingTable = isCreating;
+        isCreatingTable = isCreating && creating != null && creating.newTables++ < LongTransaction.NEW_TABLES_MAX;
     }
 
     /** Registers the undoing of what the task remembers of such work. */

@@ -21,10 +21,14 @@ public final class LongTransaction {
         }
     }
 
+    /** Each new table holds several locks until the commit, and PostgreSQL has room for 6,400 by default. */
+    public static final int NEW_TABLES_MAX = 250;
+
     private final Database database;
     private final Handle handle;
     private volatile boolean isOpen = true;
     final Deque<Runnable> undos = new ArrayDeque<>();
+    int newTables;
 
     LongTransaction(Database database, Handle handle) {
         this.database = database;

@@ -134,8 +134,8 @@ final class StepWriter {
     }
 
     private boolean take(SinkStep current, List<SinkRecord> batch) {
-        if (current.isOpenEnded() && transaction == null) {
-            beginEarly();
+        if (ordered == null && transaction == null && chunk.isEmpty()) {
+            beforeFirstRows(current, batch);
         }
         List<Item> items = ordered != null
                 ? ordered.itemsOf(batch)
@@ -161,12 +161,18 @@ final class StepWriter {
         return false;
     }
 
-    /** Prepares for a step that lasts as long as its source takes, and whose tables come one after the other. */
-    private void beginEarly() {
-        if (config.dialect().traits(config.connection().url()).contains(Trait.IN_PROCESS)) {
+    /** The tables of a first load are created within its transaction where that works, so that no reader finds them empty. */
+    private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
+        if (current.isOpenEnded()
+                && config.dialect().traits(config.connection().url()).contains(Trait.IN_PROCESS)) {
             throw new GivenUpException("the file would be locked while the source is read", false);
         }
-        if (config.dialect().altersInTransactions()) {
+        long newPartitions = batch.stream()
+                .filter(record -> record.originalKafkaOffset() == 0)
+                .count();
+        boolean mayBeLoad =
+                current.isOpenEnded() || (newPartitions > 0 && newPartitions <= LongTransaction.NEW_TABLES_MAX);
+        if (mayBeLoad && config.dialect().altersInTransactions() && !replacement.isActive()) {
             parts.database.createTablesIn(transaction());
             parts.database.ifRolledBack(parts.writer::forget);
         }

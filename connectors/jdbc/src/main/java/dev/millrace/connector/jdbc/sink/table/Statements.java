@@ -111,7 +111,8 @@ record Statements(Database database, Engine engine) {
     boolean createSchema(String name) {
         return database.catalog().hasSchema(name)
                 || (engine.dialect().tooLong(name) == null
-                        && attempt("CREATE SCHEMA IF NOT EXISTS " + quote(name)) == null);
+                        && attempt("CREATE SCHEMA IF NOT EXISTS " + quote(name)) == null)
+                || database.catalog().hasSchema(name); // Another sink's transaction may just have brought it.
     }
 
     Catalog.@Nullable Table find(TableName table) {
