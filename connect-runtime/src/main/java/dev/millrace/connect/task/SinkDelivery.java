@@ -22,6 +22,8 @@ final class SinkDelivery {
     /** The wait before a batch is delivered again, if the connector sets none. */
     private static final long REDELIVERY_MS = 1_000;
 
+    private static final String SEARCHING = "a bad record has to be found";
+
     private final SinkTaskSettings settings;
     private final SinkPolling input;
     private final SinkInstance instance;
@@ -146,7 +148,7 @@ final class SinkDelivery {
             input.context.setBatch(step, input.steps.completed());
             try {
                 if (search.hasWork()) {
-                    step.split("a bad record has to be found");
+                    step.split(SEARCHING);
                 } else {
                     instance.task().put(input.batch.toPut(step));
                     settings.errors().throwIfRefused();
@@ -157,7 +159,7 @@ final class SinkDelivery {
                 if (!instance.mayBlameRecord(e)) {
                     throw instance.failure(e);
                 }
-                step.split("a bad record has to be found");
+                step.split(SEARCHING);
             } finally {
                 input.context.setBatch(null, Set.of());
             }
