@@ -32,7 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -50,6 +50,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -696,6 +697,7 @@ class RewindIT {
     }
 
     @Test
+    @ExtendWith(BuiltCheckout.class)
     void a_reader_sees_the_old_result_or_the_new_one() throws Exception {
         String target = PostgresServer.newDatabase();
         try (var postgres = new PostgresSource(terminal, PostgresSource.RELEASE_18);
@@ -708,10 +710,7 @@ class RewindIT {
     jobs: {sums: {sql: "SELECT %s FROM t GROUP BY 1"}}
     sinks: {db: {url: "%s", from: [NAME.t, sums]}}
     """;
-            String apply = "bin/millrace apply --settle 0 --url "
-                    + server.httpAddress().orElseThrow() + " ";
-            terminal.run(
-                    apply + declare("read", parts.formatted(postgres.url(), "mod(id, 2) AS k, sum(v) AS v", target)));
+            apply("read", parts.formatted(postgres.url(), "mod(id, 2) AS k, sum(v) AS v", target));
             eventually(() -> assertThat(rows(target, "sums")).hasSize(2));
             reader.execute(
                     "CREATE VIEW mine AS SELECT count(*) AS n, sum(v) = (SELECT sum(v) FROM t) AS agrees, (SELECT count(w) FROM t) AS w FROM sums");
@@ -719,15 +718,13 @@ class RewindIT {
             Path changed =
                     declare("read", parts.formatted(postgres.url(), "mod(id, 3) AS third, sum(v * 1.0) AS v", target));
 
-            var changes = new FutureTask<Void>(() -> {
-                terminal.run(apply + changed + " --recompute --yes");
+            var changes = CompletableFuture.runAsync(() -> {
+                run(0, "apply --recompute --yes --settle 0 " + changed);
                 run(0, "reload read --yes");
                 execute(postgres.url(), "ALTER TABLE t ALTER w TYPE date USING date '2020-01-01'");
                 eventually(() -> assertThat(rows(target, "t WHERE w::text = '2020-01-01'"))
                         .hasSize(600));
-                return null;
             });
-            new Thread(changes).start();
             await().pollInSameThread().pollInterval(Duration.ofMillis(10)).until(() -> {
                 source.execute("UPDATE t SET v = v + 1 WHERE id < 4");
                 seen.add(reader.select("SELECT mine::text FROM mine")
@@ -739,6 +736,13 @@ class RewindIT {
 
             seen.remove("(2,f,600)"); // The mirrored table goes on during the computation.
             assertThat(seen).containsExactly("(2,t,600)", "(3,t,600)");
+            Path empty = declare(
+                    "read",
+                    parts.replace("BY 1", "BY 1 HAVING min(id) < 0")
+                            .formatted(postgres.url(), "id, sum(v) AS v", target));
+            run(0, "apply --recompute --yes --settle 0 " + empty);
+            assertThat(rows(target, "sums")).isEmpty();
+            eventually(() -> assertThat(rows(target, "sums WHERE id > 0")).isEmpty());
             deleteParts();
         }
     }

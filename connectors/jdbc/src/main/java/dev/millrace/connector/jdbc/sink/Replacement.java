@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
@@ -78,6 +79,14 @@ final class Replacement {
         counts.clear();
         altered.forget();
         return retired.keySet();
+    }
+
+    /** Asks the worker for the step. If it has none to give, the retired rows go at once. */
+    void prepare(TableSinkContext worker) {
+        Set<String> topics = reload();
+        if (!worker.replace(topics)) {
+            topics.forEach(this::deleteAtOnce);
+        }
     }
 
     /** Returns whether the present step does more than write its records. */

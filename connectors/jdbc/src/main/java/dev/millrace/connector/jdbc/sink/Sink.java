@@ -173,7 +173,7 @@ public final class Sink implements TableWriter {
         database.attempt(FAILED, () -> {
             if (offsets != null) {
                 described.renewIds();
-                worker.replace(writer.replacement().reload());
+                writer.replacement().prepare(worker);
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
             stored.putAll(partitions.open(assigned, topicIds, worker::exists));

@@ -356,7 +356,9 @@ final class SinkWriter {
         } catch (AlterationException e) {
             boolean staysWhole = replacement.follow(e, record);
             forget();
-            throw new StepWriter.GivenUpException("a table must be altered", !staysWhole);
+            throw staysWhole
+                    ? new TablesChangedException()
+                    : new StepWriter.GivenUpException("a table must be altered", true);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
@@ -170,7 +171,11 @@ public final class RowMaker {
         try {
             TableDescription definition = TableDescription.of(record);
             if (definition != null) {
-                Shape shape = shapes.of(ids.replace(withSchemas(record, definition)));
+                SinkRecord row = ids.replace(withSchemas(record, definition));
+                if (hasExactTypes(record)) {
+                    renewIfOutdated(row);
+                }
+                Shape shape = shapes.of(row);
                 tables.alterations().createIfMissing(shape);
                 if (TableDescription.isAllOf(record)) {
                     tables.alterations().addMissingColumns(shape);
@@ -179,6 +184,11 @@ public final class RowMaker {
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
+    }
+
+    /** Returns whether a description is a query's. That of an empty file has only text, which must not replace a table's types. */
+    private static boolean hasExactTypes(SinkRecord description) {
+        return ResultKey.isKeyOf(description) || Mirror.hasRowId(description);
     }
 
     private static SinkRecord withSchemas(SinkRecord record, TableDescription definition) {
@@ -397,8 +407,9 @@ public final class RowMaker {
     public boolean fits(SinkRecord record, Catalog.Table table) throws RowException {
         try {
             TableDescription definition = record.value() == null ? TableDescription.of(record) : null;
-            return tables.fits(
-                    ids.replace(definition == null ? record : withSchemas(record, definition)), table, shapes);
+            return (definition != null && !hasExactTypes(record))
+                    || tables.fits(
+                            ids.replace(definition == null ? record : withSchemas(record, definition)), table, shapes);
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }

@@ -129,12 +129,7 @@ public final class ShadowTables {
 
     /** Does the last work of the step's transaction. */
     public void complete(LongTransaction transaction) {
-        List<Refill> refills = new ArrayList<>();
         open.forEach((table, rebuild) -> {
-            Refill refill = refill(table)
-                    .orElseThrow(() -> Code.TABLE_MISMATCH.error(
-                            "table {} keeps its old rows, since no new row could be written: see the dead letters",
-                            statements.terms().of(table)));
             boolean archives = rebuild.causeToArchive() != null || count(table, "") > rebuild.rows();
             if (archives && statements.engine().dialect().altersInTransactions()) {
                 transaction
@@ -144,6 +139,13 @@ public final class ShadowTables {
                 open.put(table, new Rebuild(rebuild.note(), Long.MAX_VALUE, null));
                 database.defineAll(archive(table, rebuild.causeToArchive())); // The step starts over.
             }
+        });
+        List<Refill> refills = new ArrayList<>();
+        open.forEach((table, rebuild) -> {
+            Refill refill = refill(table)
+                    .orElseThrow(() -> Code.TABLE_MISMATCH.error(
+                            "table {} keeps its old rows, since no new row could be written: see the dead letters",
+                            statements.terms().of(table)));
             TableNote note = Objects.requireNonNull(notes.of(shadowOf(table)));
             transaction
                     .start(handle -> notes.write(handle, note.with(true, note.pending())), false)
