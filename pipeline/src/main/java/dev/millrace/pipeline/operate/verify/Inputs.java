@@ -186,6 +186,8 @@ final class Inputs {
         String table = sink.plannedTable(topic).orElse(null);
         if (table == null) {
             sink.findings.note(cause + ", so its target is not compared");
+        } else if (sink.wants(table) && sink.sink().target().isReplacing(topic)) {
+            sink.onReplacing(table);
         } else if (sink.wants(table)
                 && !sink.tables().contains(table)
                 && !sink.findings.topicsWithBadRows().contains(topic)

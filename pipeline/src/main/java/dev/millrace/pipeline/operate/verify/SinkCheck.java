@@ -147,6 +147,13 @@ final class SinkCheck implements AutoCloseable {
         tablesByTopic.getOrDefault(topic, Set.copyOf(tables())).forEach(table -> partial.put(table, reason));
     }
 
+    /** Fails for a table that still has the result before a recomputation. An unfinished command is reported with its stopped parts. */
+    void onReplacing(String table) {
+        if (!worker.storage().plan().image().suspended().containsKey(part.connector())) {
+            findings.fail(table + " has its old rows until the new result is complete: verify again then", null);
+        }
+    }
+
     /** Returns the table of a topic's first row. */
     Optional<String> firstTable(String topic) {
         List<String> found = new ArrayList<>();

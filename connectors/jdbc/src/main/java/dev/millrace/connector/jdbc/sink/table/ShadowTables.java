@@ -60,6 +60,7 @@ public final class ShadowTables {
 
     /** Sends the next rows of a table that the sink has made to its shadow. Returns false if a foreign key of the user depends on its rows. */
     public boolean begin(TableName table, @Nullable String causeToArchive) {
+        growth.settle(table);
         new Suspension(statements, notes).suspend(table);
         if (statements.hasRows(table)
                 && database.catalog().foreignKeys().stream()
