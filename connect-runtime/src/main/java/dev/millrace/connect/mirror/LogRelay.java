@@ -54,6 +54,7 @@ public final class LogRelay {
     /** While a comparison runs between the changes, the offset to store at its end. */
     private SourceEvent.@Nullable Offset aside;
 
+    private SourceEvent.Outdated outdated = SourceEvent.Outdated.NONE;
     private int groupSteps;
     private boolean isInTransaction;
     private boolean isConsistent;
@@ -83,11 +84,12 @@ public final class LogRelay {
             abandoned.retainAll(topics.get());
         }
         Set<String> unfinished = new HashSet<>(abandoned);
+        unfinished.addAll(outdated.topics());
         if (round != null) {
             unfinished.addAll(round.changedTopics());
         }
         return new MirrorPositions.Completeness(
-                !isInTransaction && (isConsistent || !isAheadOfLog), isConsistent, unfinished);
+                !isInTransaction && !outdated.holdsAll() && (isConsistent || !isAheadOfLog), isConsistent, unfinished);
     }
 
     /** Returns the number of rows that wait for their comparison. */
@@ -184,6 +186,8 @@ public final class LogRelay {
             endRound();
         } else if (event instanceof SourceEvent.Consistent) {
             isConsistent = true;
+        } else if (event instanceof SourceEvent.Outdated named) {
+            outdated = named;
         } else if (event instanceof SourceEvent.CaughtUp) {
             hasCaughtUp = true;
         } else if (round != null) { // The rows of a cancelled reading may still arrive.

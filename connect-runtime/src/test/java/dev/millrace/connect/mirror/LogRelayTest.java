@@ -121,6 +121,19 @@ class LogRelayTest {
     }
 
     @Test
+    void an_outdated_table_holds_all_positions_unless_it_is_new() {
+        take(new SourceEvent.Outdated(Set.copyOf(TOPICS), true), change(1, "a"), COMMIT);
+        assertThat(relay.completeness(() -> TOPICS).isWhole()).isFalse();
+
+        take(new SourceEvent.Outdated(Set.copyOf(TOPICS), false));
+        assertThat(relay.completeness(() -> TOPICS).isWhole()).isTrue();
+        assertThat(relay.completeness(() -> TOPICS).unfinishedTopics()).containsExactlyElementsOf(TOPICS);
+
+        take(SourceEvent.Outdated.NONE);
+        assertThat(relay.completeness(() -> TOPICS).unfinishedTopics()).isEmpty();
+    }
+
+    @Test
     void only_a_delivered_row_is_deleted_also_after_a_restart() {
         take(READ, row(1, 1), row(2, 0), row(3, 0), COMPARE);
         relay = newRelay(true);

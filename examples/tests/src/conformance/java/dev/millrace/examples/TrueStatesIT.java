@@ -125,12 +125,8 @@ class TrueStatesIT {
                 nodes.kill(random);
                 trade(workload, source, target);
             }
-            var report = CompletableFuture.supplyAsync(() -> InProcess.run(0, "verify views" + nodes.url(0)));
-            waiting(50).until(() -> {
-                transact(workload, source);
-                return report.isDone();
-            });
-            assertThat(report.join().lines())
+            runUnderTraffic("reload views --yes", workload, source);
+            assertThat(runUnderTraffic("verify views", workload, source).lines())
                     .filteredOn(line -> line.endsWith("no difference from its query"))
                     .hasSize(3);
             waiting(100).until(() -> text(target, "n FROM clock"), Integer.toString(transactions.size())::equals);
@@ -156,6 +152,15 @@ class TrueStatesIT {
             transact(workload, source);
             return Long.parseLong(text(target, "count(*) FROM seen")) >= wanted;
         });
+    }
+
+    private String runUnderTraffic(String command, ViewWorkload workload, Handle source) {
+        var output = CompletableFuture.supplyAsync(() -> InProcess.run(0, command + nodes.url(0)));
+        waiting(50).until(() -> {
+            transact(workload, source);
+            return output.isDone();
+        });
+        return output.join();
     }
 
     private void transact(ViewWorkload workload, Handle source) {

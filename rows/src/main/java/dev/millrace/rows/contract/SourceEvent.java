@@ -2,6 +2,7 @@ package dev.millrace.rows.contract;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
@@ -65,6 +66,15 @@ public sealed interface SourceEvent {
      * from different times, and a transaction that an earlier task has sent in part may still be unfinished.
      */
     record Consistent() implements SourceEvent {}
+
+    /**
+     * Names the topics that lack a reading, from this batch on until the next such event. Their rows may be from different times.
+     *
+     * @param holdsAll whether one of them is in use, so that the other topics must not go on without it
+     */
+    record Outdated(Set<String> topics, boolean holdsAll) implements SourceEvent {
+        public static final Outdated NONE = new Outdated(Set.of(), false);
+    }
 
     /** Tells that the first load is complete, and that the log has been read to its end. */
     record CaughtUp() implements SourceEvent {}

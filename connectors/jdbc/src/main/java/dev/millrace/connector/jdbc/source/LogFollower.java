@@ -68,6 +68,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private final Readings readings;
     private final Set<Object> setbacks = new HashSet<>();
 
+    private SourceEvent.Outdated outdated = SourceEvent.Outdated.NONE;
     private boolean isWhole = true;
 
     /** Whether the worker has a part of a group. */
@@ -323,7 +324,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             isConsistent = true;
             emit(new SourceEvent.Consistent());
         }
-        if (!hasCaughtUp && tables.all().stream().allMatch(LogFollower::hasAllRows)) {
+        if (!hasCaughtUp && outdated.topics().isEmpty() && tables.all().stream().allMatch(LogFollower::hasAllRows)) {
             hasCaughtUp = true;
             emit(new SourceEvent.CaughtUp());
         }
@@ -402,7 +403,15 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private List<SourceEvent> takeBatch() {
         owesCommit = !isWhole;
-        return batches.take(log.position(), isWhole);
+        List<SourceEvent> batch = batches.take(log.position(), isWhole);
+        if (config.workerCompares) {
+            SourceEvent.Outdated before = outdated;
+            outdated = tables.outdated();
+            if (!outdated.equals(before)) {
+                batch.add(outdated);
+            }
+        }
+        return batch;
     }
 
     /** The server ends a silent connection. */

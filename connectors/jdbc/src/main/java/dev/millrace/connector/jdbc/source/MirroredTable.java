@@ -44,6 +44,9 @@ final class MirroredTable {
         EQUAL
     }
 
+    /** A muted table under traffic needs two. */
+    static final int READINGS_MAX = 3;
+
     private static final String STATE = "state";
     private static final String IDENTITY = "identity";
     private static final String DEFINITION = "definition";
@@ -80,6 +83,12 @@ final class MirroredTable {
     /** The time from which the topic lacks a reading; {@link Long#MAX_VALUE} if it lacks none. */
     long behindSinceMs = Long.MAX_VALUE;
 
+    /** The readings in a row after which the topic has still missed a change. */
+    int futileReadings;
+
+    /** Whether the table has come while this task runs, and its topic has never been equal to it. */
+    boolean isNew;
+
     boolean hasBeenRead;
     long dueAtMs;
 
@@ -97,6 +106,14 @@ final class MirroredTable {
         this.replaces = new ConnectHeaders()
                 .addString(Mirror.REPLACES, source.topic().name())
                 .lastWithName(Mirror.REPLACES);
+    }
+
+    /** Returns whether the topic may have a state that the table never had, and a reading is likely to mend that. */
+    boolean isOutdated() {
+        return (state == State.MUTED || state == State.STALE)
+                && isLogged()
+                && failures == 0
+                && futileReadings < READINGS_MAX;
     }
 
     static String digest(String text) {

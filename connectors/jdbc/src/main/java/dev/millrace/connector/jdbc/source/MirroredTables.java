@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
@@ -67,6 +68,14 @@ final class MirroredTables {
         return tables.get(name);
     }
 
+    SourceEvent.Outdated outdated() {
+        List<MirroredTable> found =
+                all().stream().filter(MirroredTable::isOutdated).toList();
+        return new SourceEvent.Outdated(
+                found.stream().map(MirroredTable::topic).collect(Collectors.toSet()),
+                found.stream().anyMatch(table -> !table.isNew));
+    }
+
     /** Has tables described again, whose versions may have changed and changed back. */
     void doubt(List<MirroredTable> outdated) {
         doubted = outdated;
@@ -119,6 +128,7 @@ final class MirroredTables {
                     MirroredTable former = table;
                     table = new MirroredTable(tableTopics.planner(source), source, definitions.of(source), version);
                     table.continueAt(out.offset(Mirror.tablePartition(topic)), stored.contains(topic), log);
+                    table.isNew = former == null ? !isFirst && !stored.contains(topic) : former.isNew;
                     if (former != null && config.workerCompares && table.retypesColumnOf(former)) {
                         table.state = MirroredTable.State.MUTED;
                     }

@@ -307,6 +307,7 @@ final class Readings {
                         : nowMs;
                 tables.move(table, table.nextState);
                 table.behindSinceMs = table.state == State.EQUAL ? Long.MAX_VALUE : startMs;
+                countReading(table);
             } else {
                 table.dueAtMs = schedule.nextStartMs(startMs, nowMs);
                 table.behindSinceMs = startMs;
@@ -315,6 +316,18 @@ final class Readings {
         read = List.of();
         isComparing = false;
         return null;
+    }
+
+    private static void countReading(MirroredTable table) {
+        if (table.state == State.EQUAL) {
+            table.futileReadings = 0;
+            table.isNew = false;
+        } else if (++table.futileReadings == MirroredTable.READINGS_MAX) {
+            Code.NO_CHANGE_LOG.warn(
+                    "The log keeps missing changes of {}, as those of a cascade. They arrive later, so readers may see parts of transactions;"
+                            + " change these rows by statements of their own.",
+                    table.records.subject());
+        }
     }
 
     /** Returns whether a table of the reading has a new version, or has gone. */
