@@ -166,9 +166,9 @@ final class Supervisor implements StreamThread.Listener {
             become(ApplicationState.REBALANCING);
             Function<FrontEnd, Engine> engines =
                     front -> new Engine(settings, front, identity.id(), counters, clock, paused::get, hosting);
-            Map<String, String> renamed = setUpTopics(engines.apply(frontEnd));
-            if (renamed != null) {
-                Engine made = engines.apply(frontEnd.withNames(renamed));
+            FrontEnd prepared = setUpTopics(engines.apply(frontEnd));
+            if (prepared != null) {
+                Engine made = engines.apply(prepared);
                 engine = made;
                 runEngine(made);
             }
@@ -212,14 +212,14 @@ final class Supervisor implements StreamThread.Listener {
         }
     }
 
-    /** Returns {@link TopicSetup#renamed}, or null if the application is closed meanwhile. */
-    private @Nullable Map<String, String> setUpTopics(Engine made) throws InterruptedException {
+    /** Returns {@link TopicSetup#frontEnd}, or null if the application is closed meanwhile. */
+    private @Nullable FrontEnd setUpTopics(Engine made) throws InterruptedException {
         try (Admin admin = made.clients().admin()) {
             while (true) {
                 var setup = new TopicSetup(made, admin, this::closing);
                 topicSetup = setup;
                 try {
-                    return setup.run() ? setup.renamed() : null;
+                    return setup.run() ? setup.frontEnd() : null;
                 } catch (MissingTopicException e) {
                     // Applications wait for their input by having the handler replace the thread.
                     if (exceptionHandler.handle(e) != UncaughtExceptionHandler.Response.REPLACE_THREAD) {

@@ -79,6 +79,37 @@ class StepsOnBrokerTest {
         List<ConsumerRecord<String, Long>> records = CLUSTER.readCommitted(out);
         assertThat(positions.results)
                 .allSatisfy(result -> assertThat(rowsOf(result, records)).isEqualTo(expected.get(result.input())));
+        if (guarantee.equals("exactly_once_v2")) {
+            assertThat(records).allSatisfy(record -> assertThat(expected.values())
+                    .extracting(rows -> rows.getOrDefault(record.key(), 0L))
+                    .contains(record.value()));
+        }
+    }
+
+    @Test
+    void a_table_sends_each_key_once_for_a_step_that_outlasts_its_instance() {
+        builder.table(orders, Consumed.with(TEXT, TEXT))
+                .mapValues(text -> Long.valueOf(text))
+                .toStream()
+                .to(out, Produced.with(TEXT, Serdes.Long()));
+        positions.mirror(orders);
+        put(orders, "a", "1");
+        put(orders, "b", "1");
+        var beyond = new HashMap<>(CLUSTER.ends(orders));
+        beyond.replaceAll((partition, end) -> end + 1);
+        positions.reach(new Position(0, beyond, beyond));
+        var settings = Map.<String, Object>of("processing.guarantee", "exactly_once_v2");
+        try (var instances = new Instances(CLUSTER, builder.build(), settings)) {
+            StreamsApplication first = start(instances, "a");
+            await().until(() -> first.metrics().processed() == 2);
+            first.close();
+            put(orders, "a", "2");
+            positions.reach(present(orders));
+            start(instances, "b");
+
+            await().until(this::announcedRows, Map.of("a", 2L, "b", 1L)::equals);
+        }
+        assertThat(CLUSTER.readCommitted(out)).hasSize(2);
     }
 
     @Test

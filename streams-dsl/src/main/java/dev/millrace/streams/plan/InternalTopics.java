@@ -1,28 +1,68 @@
 package dev.millrace.streams.plan;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Names and settings of an application's internal topics.
  *
  * @param renamed topics that keep the name which an earlier topology gave them
+ * @param heldOutputs the stores in which output topics wait for the end of a step. They are empty between steps, so they are no part of the outline
  */
-public record InternalTopics(String applicationId, TopologyPlan plan, Map<String, String> renamed)
+public record InternalTopics(
+        String applicationId, TopologyPlan plan, Map<String, String> renamed, Map<String, StoreSpec> heldOutputs)
         implements TopicLayout {
 
     public InternalTopics(String applicationId, TopologyPlan plan) {
         this(applicationId, plan, Map.of());
     }
 
+    public InternalTopics(String applicationId, TopologyPlan plan, Map<String, String> renamed) {
+        this(applicationId, plan, renamed, Map.of());
+    }
+
     @Override
     public InternalTopics withNames(Map<String, String> names) {
-        return new InternalTopics(applicationId, plan, names);
+        return new InternalTopics(applicationId, plan, names, heldOutputs);
+    }
+
+    /**
+     * Returns this layout with a store for each output that is one table. The results of windows keep their order
+     * of time, and a step can't end without the records that the job reads again.
+     */
+    public InternalTopics holdingTables() {
+        var sinks = new HashMap<String, List<PlanNode>>();
+        plan.subTopologies().stream().flatMap(sub -> sub.nodes().stream()).forEach(node -> {
+            if (node.step() instanceof Step.Sink sink) {
+                sinks.computeIfAbsent(sink.topic(), first -> new ArrayList<>()).add(node);
+            }
+        });
+        var stores = new HashMap<String, StoreSpec>();
+        sinks.forEach((topic, nodes) -> {
+            if (nodes.size() == 1
+                    && subTopologyOf(physical(topic)) == null
+                    && !globalTopics().contains(topic)
+                    && OutputKeys.of(topic, plan) == OutputKeys.TABLE
+                    && nodes.get(0).lineage().stream().noneMatch(node -> node.step() instanceof WindowStep)) {
+                // The topic's own name could make that of the changelog too long.
+                String id = Integer.toHexString(Utils.murmur2(Utils.utf8(topic)));
+                stores.put(
+                        topic,
+                        RelationStep.State.named("millrace-held-" + id, null).store());
+            }
+        });
+        return new InternalTopics(applicationId, plan, renamed, stores);
+    }
+
+    public List<String> heldChangelogs() {
+        return heldOutputs.values().stream().map(this::changelog).toList();
     }
 
     @Override
@@ -88,7 +128,13 @@ public record InternalTopics(String applicationId, TopologyPlan plan, Map<String
                 .forEach((name, partitions) ->
                         topics.add(new InternalTopic(physical(name), partitions, repartitionConfig())));
         for (SubTopology sub : plan.subTopologies()) {
-            for (StoreSpec store : sub.stores()) {
+            var stores = new ArrayList<>(sub.stores());
+            for (PlanNode node : sub.nodes()) {
+                if (node.step() instanceof Step.Sink sink && heldOutputs.containsKey(sink.topic())) {
+                    stores.add(heldOutputs.get(sink.topic()));
+                }
+            }
+            for (StoreSpec store : stores) {
                 if (store.logged()) {
                     topics.add(new InternalTopic(changelog(store), counts.tasksOf(sub), changelogConfig(store)));
                 }

@@ -8,6 +8,7 @@ import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.foreignkey.ForeignKeyOperators;
 import dev.millrace.streams.operator.join.JoinOperators;
 import dev.millrace.streams.operator.rank.RankOperators;
+import dev.millrace.streams.operator.relation.HeldOutput;
 import dev.millrace.streams.operator.relation.RelationOperators;
 import dev.millrace.streams.operator.stream.StreamOperators;
 import dev.millrace.streams.operator.table.TableOperators;
@@ -18,7 +19,9 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RankStep;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.RepartitionTopic;
+import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.plan.WindowStep;
@@ -69,10 +72,22 @@ record OperatorFactory(NodeSetup setup, TaskContext context, TaskBlueprint bluep
         String topic = blueprint.topics().physical(sink.topic());
         boolean internal = repartitionTopics().containsKey(sink.topic());
         return switch (sink.content()) {
-            case VALUES -> new SinkOperator(setup, context, topic, serdes.ofSink(sink, internal));
+            case VALUES -> valueSink(topic, serdes.ofSink(sink, internal));
             case MESSAGES -> new MessageSinkOperator(setup, context, topic);
             case INPUT -> new CopySinkOperator(setup, context, topic);
         };
+    }
+
+    private Operator valueSink(String topic, SerdeUse.Pair pair) {
+        HeldOutput.TopicWriter direct =
+                (key, value, timeMs, headers) -> context.write(topic, key, value, timeMs, headers);
+        StoreSpec store = blueprint.topics().heldOutputs().get(topic);
+        if (store == null) {
+            return new SinkOperator(setup, context, topic, pair, direct);
+        }
+        var held = new HeldOutput(setup, store, direct, !context.collector.isAtLeastOnce());
+        held.addChild(new SinkOperator(setup, context, topic, pair, held::write));
+        return held;
     }
 
     private boolean keepsNullKeys(String topic) {

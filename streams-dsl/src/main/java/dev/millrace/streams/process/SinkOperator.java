@@ -3,6 +3,7 @@ package dev.millrace.streams.process;
 import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.HeldOutput;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.stored.WeightedRow;
@@ -18,6 +19,7 @@ final class SinkOperator extends Operator {
 
     private final TaskContext task;
     private final String topic;
+    private final HeldOutput.TopicWriter writer;
     private final SerdeUse.Pair serdes;
     private final Serializer<Object> keySerializer;
     private final Serializer<Object> valueSerializer;
@@ -25,8 +27,10 @@ final class SinkOperator extends Operator {
     private final @Nullable Bypass bypass;
 
     @SuppressWarnings("unchecked")
-    SinkOperator(OperatorSetup setup, TaskContext task, String topic, SerdeUse.Pair serdes) {
+    SinkOperator(
+            OperatorSetup setup, TaskContext task, String topic, SerdeUse.Pair serdes, HeldOutput.TopicWriter writer) {
         super(setup);
+        this.writer = writer;
         this.task = task;
         this.topic = topic;
         this.serdes = serdes;
@@ -64,7 +68,7 @@ final class SinkOperator extends Operator {
         }
         headers = task.withSourceTime(headers, topic, timestampMs);
         if (open == null) {
-            task.write(topic, keyBytes, valueBytes, timestampMs, headers);
+            writer.write(keyBytes, valueBytes, timestampMs, headers);
             return;
         }
         var record =

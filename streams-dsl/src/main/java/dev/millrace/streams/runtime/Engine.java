@@ -109,6 +109,9 @@ public final class Engine {
         internalTopics.addAll(topics.repartitionTopics());
         topics.operators()
                 .forEach(operator -> internalTopics.addAll(operator.changelogs().keySet()));
+        if (topics instanceof InternalTopics own) {
+            internalTopics.addAll(own.heldChangelogs());
+        }
         this.clock = clock;
     }
 

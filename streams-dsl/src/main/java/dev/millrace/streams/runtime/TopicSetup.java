@@ -47,11 +47,13 @@ public final class TopicSetup {
     private final Backoff backoff = new Backoff();
     private final BooleanSupplier closing;
     private final long begunAtMs;
+    private FrontEnd frontEnd;
     private Map<String, String> renamed = Map.of();
     private volatile Set<String> missingInputs = Set.of();
 
     public TopicSetup(Engine engine, Admin admin, BooleanSupplier closing) {
         this.engine = engine;
+        this.frontEnd = engine.frontEnd;
         this.admin = admin;
         this.closing = closing;
         this.begunAtMs = engine.clock.nowMs();
@@ -95,9 +97,9 @@ public final class TopicSetup {
                         createMissing(wanted(engine.topics, inputs)), engine.topics.repartitionTopics());
     }
 
-    /** Returns the internal topics that keep the names of an earlier topology, after {@link #run}. */
-    public Map<String, String> renamed() {
-        return renamed;
+    /** Returns the front end with the topics that {@link #run} has set up. Some may keep the names of an earlier topology. */
+    public FrontEnd frontEnd() {
+        return frontEnd.withNames(renamed);
     }
 
     /** Returns the input topics that did not exist at the last look. Any thread. */
@@ -141,7 +143,8 @@ public final class TopicSetup {
         var guard = new TopologyGuard(engine, admin);
         Continuation continuation = guard.check();
         renamed = continuation.renamed();
-        Map<String, NewTopic> wanted = wanted(engine.topics.withNames(renamed), inputs);
+        frontEnd = withHeldOutputs(engine.frontEnd);
+        Map<String, NewTopic> wanted = wanted(frontEnd.topics().withNames(renamed), inputs);
         if (continuation.changed()) {
             wanted.put(guard.topic, topic(guard.topic, 1, Map.of(), Map.of("cleanup.policy", "compact")));
         }
@@ -149,6 +152,19 @@ public final class TopicSetup {
         if (continuation.changed()) {
             guard.record(continuation.roles());
         }
+    }
+
+    /** A query holds its results itself. A job that has lost its mirror keeps its stores, which may have the rest of a step. */
+    private FrontEnd withHeldOutputs(FrontEnd plain) throws InterruptedException {
+        HostedInput host = engine.hostedInput;
+        if (host == null
+                || !(plain instanceof DslFrontEnd dsl)
+                || dsl.topics().plan().isQuery()) {
+            return plain;
+        }
+        var holding = new DslFrontEnd(dsl.settings(), dsl.topics().holdingTables(), dsl.globalStores());
+        boolean takesSteps = host.mayFollowMirror() && engine.settings.exactlyOnce();
+        return takesSteps || !countsOf(holding.topics().heldChangelogs()).isEmpty() ? holding : plain;
     }
 
     /** Returns the names of the topics that were missing. Creates none if an existing one has other partitions. */
