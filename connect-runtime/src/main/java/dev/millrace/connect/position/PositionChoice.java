@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -185,6 +186,15 @@ public final class PositionChoice {
             }
         });
         return new Position(number, ends, sources);
+    }
+
+    public Set<String> sharingSource(Set<String> topics, Set<String> others) {
+        Set<WriterHistory> upstream = new HashSet<>();
+        byWriter(others).keySet().forEach(writer -> upstream.addAll(image.withUpstream(writer)));
+        return byWriter(topics).entrySet().stream()
+                .filter(own -> !Collections.disjoint(image.withUpstream(own.getKey()), upstream))
+                .flatMap(own -> own.getValue().stream())
+                .collect(Collectors.toSet());
     }
 
     public Map<String, Set<String>> heldBack(Set<String> topics) {

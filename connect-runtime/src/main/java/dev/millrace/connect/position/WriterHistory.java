@@ -49,6 +49,9 @@ final class WriterHistory {
     @Nullable
     Long base;
 
+    /** Outlasts a new generation, since the targets show that result until the next one. */
+    private @Nullable Lineage lastInput;
+
     private long lastOffset;
     private int thinnedSize;
 
@@ -73,7 +76,7 @@ final class WriterHistory {
 
     @Nullable
     Lineage lastInput() {
-        return states.isEmpty() ? null : states.lastEntry().getValue().input();
+        return lastInput;
     }
 
     void onGeneration(long seen) {
@@ -112,6 +115,7 @@ final class WriterHistory {
         }
         long number = record.input() == null ? offset : record.input().number();
         oldest = states.isEmpty() ? ends : oldest;
+        lastInput = record.input();
         states.tailMap(number).clear();
         states.put(number, new State(ends, record.input(), timeMs));
         forgetBefore(timeMs - AGE_MS_MAX);

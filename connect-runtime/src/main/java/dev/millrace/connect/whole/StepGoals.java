@@ -153,6 +153,11 @@ final class StepGoals {
         ends.putAll(position.ends());
         Set<String> completed = new Goal(position, ends, Set.of()).covers(needed) ? complete.topics() : Set.of();
         ends.keySet().removeIf(each -> replaced.names().contains(each.topic()) && !completed.contains(each.topic()));
+        if (completed.isEmpty() && replaced.areUnderWay()) {
+            // An old view beside newer tables of its source is a state that the source never had.
+            Set<String> waiting = positions().sharingSource(topics, replaced.names());
+            ends.keySet().removeIf(each -> waiting.contains(each.topic()));
+        }
         return new Goal(position, ends, completed);
     }
 

@@ -150,7 +150,7 @@ final class WriterWatch implements ReplacedTopics.Writers {
                                 writer.tasks().stream().map(WorkId::of))
                         .map(order.activities()::of)
                         .anyMatch(part -> part.state() == RunState.FAILED
-                                || part.trouble() != null
+                                || (part.trouble() != null && !isJob(writer))
                                 || (part.job() != null
                                         && !part.job().missingTopics().isEmpty()
                                         && !cluster.topics()

@@ -37,6 +37,11 @@ public final class FakePositions implements Positions {
     }
 
     @Override
+    public Set<String> sharingSource(Set<String> topics, Set<String> others) {
+        return others.isEmpty() ? Set.of() : topics;
+    }
+
+    @Override
     public Map<TopicPartition, Long> announced(Set<String> topics) {
         return Objects.requireNonNullElse(announced, ends);
     }

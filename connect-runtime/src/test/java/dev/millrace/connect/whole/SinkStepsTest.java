@@ -186,6 +186,20 @@ class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
     }
 
     @Test
+    void a_table_waits_for_a_replaced_view_over_its_source_unless_that_job_is_halted() {
+        steps.replace(Set.of("view"));
+        written.put(STEPPED, 10_000L);
+        positions.ends = Map.of(STEPPED, 10_000L);
+        run(200);
+        assertThat(delivered).containsEntry(STEPPED, 0L);
+
+        complete = ReplacedTopics.Complete.NONE;
+        run(200);
+
+        assertThat(delivered).containsEntry(STEPPED, 10_000L);
+    }
+
+    @Test
     void a_replaced_topic_that_is_gone_gets_a_step_without_records() {
         steps.replace(Set.of("gone"));
         complete = new ReplacedTopics.Complete(Set.of("gone"), Map.of());

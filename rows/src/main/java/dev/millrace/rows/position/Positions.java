@@ -66,6 +66,9 @@ public interface Positions {
      */
     Position newest(Set<String> topics);
 
+    /** Returns those of the topics that share a mirror with one of the others, as of their writers' last results. */
+    Set<String> sharingSource(Set<String> topics, Set<String> others);
+
     /** Returns the failed, paused and stopped jobs that keep some of these topics behind the others, with those topics. */
     Map<String, Set<String>> heldBack(Set<String> topics);
 

@@ -82,6 +82,11 @@ public class FakePositions implements Positions {
     }
 
     @Override
+    public Set<String> sharingSource(Set<String> topics, Set<String> others) {
+        throw new AssertionError("for sinks only");
+    }
+
+    @Override
     public Map<TopicPartition, Long> announced(Set<String> topics) {
         throw new AssertionError("for sinks only");
     }

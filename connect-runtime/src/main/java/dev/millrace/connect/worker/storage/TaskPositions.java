@@ -76,6 +76,11 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     }
 
     @Override
+    public Set<String> sharingSource(Set<String> topics, Set<String> others) {
+        return locked(() -> choice.sharingSource(topics, others));
+    }
+
+    @Override
     public Map<TopicPartition, Long> announced(Set<String> topics) {
         return locked(() -> choice.announced(topics));
     }
