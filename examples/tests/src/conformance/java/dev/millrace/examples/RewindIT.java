@@ -734,7 +734,6 @@ class RewindIT {
             });
             changes.get();
 
-            seen.remove("(2,f,600)"); // The mirrored table goes on during the computation.
             assertThat(seen).containsExactly("(2,t,600)", "(3,t,600)");
             Path empty = declare(
                     "read",
