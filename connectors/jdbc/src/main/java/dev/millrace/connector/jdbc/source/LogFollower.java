@@ -50,7 +50,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Changes wait so long for a busy worker, or for a pause in the log. */
     private static final long GATHER_MS = 20;
 
-    /** Changes wait so long for the later transactions of which they have values. */
+    /** After the backlog, changes wait so long for the later transactions of which they have values. */
     private static final long INEXACT_MS = 1_000;
 
     /** The way to the worker. */
@@ -86,6 +86,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     /** The end of the log at an earlier time. */
     private BooleanSupplier mark = () -> false;
+
+    /** The end of the log at the task's start. */
+    private BooleanSupplier backlogMark = () -> false;
 
     /** No group ends before the log has passed it. */
     private BooleanSupplier groupMark = () -> true;
@@ -165,6 +168,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         serverAheadMs = relations.session().now().toEpochMilli() - clock.millis();
         checkAtMs = clock.millis() + CHECK_MS;
         setMark();
+        backlogMark = mark;
     }
 
     private void requireFollowable() {
@@ -242,6 +246,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void take(LogEvent event, long nowMs) throws SQLException {
         if (event instanceof LogEvent.Commit commit) {
+            wholeAtMs = backlogMark.getAsBoolean() ? wholeAtMs : nowMs;
             isWhole = isWhole || (groupMark.getAsBoolean() && (commit.isExact() || nowMs - wholeAtMs > INEXACT_MS));
             if (commit.timeMs() != 0) {
                 status.readUntilMs = commit.timeMs() - serverAheadMs;

@@ -31,6 +31,7 @@ final class Decoder {
     private final Publication publication;
     private final BaseStatement driver;
     private final Lookups lookups;
+    private final InexactRows inexact = new InexactRows();
     private final Map<Integer, Message.Layout> layouts = new HashMap<>();
     private final Map<Integer, LoggedTable> followed = new HashMap<>();
     private final Map<Integer, PublishedTable> tables = new HashMap<>();
@@ -56,9 +57,6 @@ final class Decoder {
     private long seen;
     private int xid;
     private boolean isInTransaction;
-
-    /** Rows before this position have values of later transactions. */
-    private long exactFromLsn;
 
     Decoder(Queries sql, Publication publication, long lsn, long taken) throws SQLException {
         this.sql = sql;
@@ -181,7 +179,7 @@ final class Decoder {
 
     private LogEvent moveTo(long end, long timeMs) {
         lsn = end;
-        return new LogEvent.Commit(timeMs, lsn >= exactFromLsn);
+        return new LogEvent.Commit(timeMs, inexact.areExactAt(lsn));
     }
 
     /** Returns null if the row does not fit its table's description. */
@@ -196,12 +194,16 @@ final class Decoder {
         if (oldKey == null || (after != null && newKey == null)) {
             return null;
         }
+        inexact.onChange(row.table(), oldKey);
         long bytes = row.bytes();
         if (after != null && !after.absent().isEmpty()) {
             Lookups.Wanted wanted =
                     completed.containsKey(row) ? completed.remove(row) : lookUp(table, row.table(), after, stream);
             if (wanted == null) {
                 return null;
+            }
+            if (!wanted.isExact) {
+                inexact.add(row.table(), Objects.requireNonNull(newKey), wanted.endLsn);
             }
             after = wanted.row.absent().isEmpty() ? wanted.row : null;
             bytes += wanted.bytes;
@@ -249,7 +251,8 @@ final class Decoder {
             completed.values().removeIf(each -> !each.isDone);
         }
         if (wanted.stream().anyMatch(each -> each.isDone && !each.isExact)) {
-            exactFromLsn = PostgresLog.end(sql);
+            long endLsn = PostgresLog.end(sql);
+            wanted.forEach(each -> each.endLsn = endLsn);
         }
         return wanted.get(0);
     }

@@ -32,6 +32,9 @@ final class Lookups {
         /** Whether no other transaction has changed the row since. */
         boolean isExact;
 
+        /** If one has, the end of the log after the lookup. */
+        long endLsn;
+
         long bytes;
 
         Wanted(Message.Values row, int xid) {
