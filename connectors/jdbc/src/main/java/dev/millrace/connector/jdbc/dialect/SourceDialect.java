@@ -147,6 +147,19 @@ public interface SourceDialect {
         return List.of();
     }
 
+    /**
+     * Returns the statements that begin a transaction whose queries all see one state; none if such a transaction would hold up writers.
+     * It must outlast a rollback to a savepoint.
+     */
+    default List<String> beginSnapshot(Connection connection) throws SQLException {
+        return List.of();
+    }
+
+    /** Returns a query for the tables that such a transaction has just read, and whose rows of its state are gone; null if reading them fails. */
+    default @Nullable String rewrittenTablesQuery() {
+        return null;
+    }
+
     /** Returns whether the isolation level READ UNCOMMITTED shows the rows of open transactions. */
     default boolean showsUncommittedRows() {
         return false;

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,6 +57,11 @@ record H2SourceDialect(SqlTypes types) implements SourceDialect {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET LAZY_QUERY_EXECUTION " + (needsTransaction(isolation) ? 1 : 0));
         }
+    }
+
+    @Override
+    public List<String> beginSnapshot(Connection connection) {
+        return List.of("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SNAPSHOT");
     }
 
     /** H2 converts the text to the column's type, and refuses a time of day. */

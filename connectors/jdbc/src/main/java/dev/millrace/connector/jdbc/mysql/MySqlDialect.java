@@ -61,8 +61,8 @@ public final class MySqlDialect implements Dialect {
      * read-only, a full disk, a statement that was cancelled.
      */
     private static final Set<Integer> TRANSIENT = Set.of(
-            1021, 1040, 1041, 1053, 1114, 1203, 1205, 1206, 1226, 1290, 1317, 1614, 1836, 1927, 1969, 2006, 2013, 3024,
-            3101, 3572, 4031);
+            1021, 1040, 1041, 1053, 1114, 1203, 1205, 1206, 1226, 1290, 1317, 1412, 1614, 1836, 1927, 1969, 2006, 2013,
+            3024, 3101, 3572, 4031);
 
     /**
      * Errors outside the classes 22 and 23 that concern one record: a value that its column can't take, a row or packet

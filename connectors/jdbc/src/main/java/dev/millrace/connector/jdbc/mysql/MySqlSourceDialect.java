@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -86,6 +87,11 @@ record MySqlSourceDialect(SqlTypes types) implements SourceDialect {
     @Override
     public boolean seeksByRowValue() {
         return false;
+    }
+
+    @Override
+    public List<String> beginSnapshot(Connection connection) {
+        return List.of("START TRANSACTION WITH CONSISTENT SNAPSHOT");
     }
 
     @Override

@@ -74,6 +74,27 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
                 + " WHERE current_setting(name, true) ~ '^(on|0|-.*)$'");
     }
 
+    /** The transaction is idle while the worker is busy. */
+    @Override
+    public List<String> beginSnapshot(Connection connection) {
+        return List.of(
+                "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+                "SELECT set_config(name, '0', true) FROM (VALUES ('idle_in_transaction_session_timeout'), ('transaction_timeout')) s (name)"
+                        + " WHERE current_setting(name, true) <> '0'");
+    }
+
+    /**
+     * A table looks empty if it was truncated, rewritten or created after the snapshot. {@code pg_class} then shows its former file, and the
+     * function its present one. The locks include the tables behind a view, and partitions.
+     */
+    @Override
+    public String rewrittenTablesQuery() {
+        return """
+                SELECT CAST(relation AS regclass) FROM pg_locks LEFT JOIN pg_class c ON c.oid = relation
+                WHERE pid = pg_backend_pid() AND relation >= 16384 AND pg_relation_filenode(relation) <> COALESCE(relfilenode, 0)
+                ORDER BY relation""";
+    }
+
     @Override
     public String clockQuery() {
         return "SELECT CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS bigint)";

@@ -111,7 +111,7 @@ public final class JdbcSourceTask extends TableSourceTask {
             TableDiscovery discovery = new TableDiscovery(config, relations, factory);
             topics = discovery::topics;
             remainingRows = factory::remainingRows;
-            ScanScheduler scheduler = new ScanScheduler(config, database, discovery, clock);
+            ScanScheduler scheduler = new ScanScheduler(config, relations.session(), discovery, clock);
             long pauseMs = 0;
             while (!queue.awaitClose(pauseMs)) {
                 pauseMs = scheduler.step();

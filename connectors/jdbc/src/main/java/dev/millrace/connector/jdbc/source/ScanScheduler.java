@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
+import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -25,6 +26,7 @@ final class ScanScheduler {
     private final SourceConfig config;
     private final Database database;
     private final TableDiscovery discovery;
+    private final Comparison comparison;
     private final InstantSource clock;
     private final Deque<Source> turns = new ArrayDeque<>();
 
@@ -35,9 +37,10 @@ final class ScanScheduler {
     private boolean turnHasFailed;
     private int failures;
 
-    ScanScheduler(SourceConfig config, Database database, TableDiscovery discovery, InstantSource clock) {
+    ScanScheduler(SourceConfig config, Session session, TableDiscovery discovery, InstantSource clock) {
         this.config = config;
-        this.database = database;
+        this.database = session.database();
+        this.comparison = new Comparison(session, config.isMirror);
         this.discovery = discovery;
         this.clock = clock;
     }
@@ -48,6 +51,7 @@ final class ScanScheduler {
             if (turns.isEmpty()) {
                 turnHasFailed = false;
                 searchIfDue();
+                comparison.advance(discovery.sources(), clock.millis());
                 turns.addAll(discovery.sources());
             }
             while (!turns.isEmpty()) {
@@ -69,7 +73,7 @@ final class ScanScheduler {
     }
 
     private void searchIfDue() {
-        if (clock.millis() >= searchAtMs) {
+        if (clock.millis() >= searchAtMs && !comparison.isReading()) {
             discovery.refresh();
             searchAtMs = Scan.nextRoundAtMs(clock.millis(), config.getLong(SourceSettings.TABLE_POLL_INTERVAL_MS));
         }
@@ -78,6 +82,9 @@ final class ScanScheduler {
     private void read(Source source) {
         try {
             source.step(clock.millis());
+            if (!comparison.isReading()) {
+                source.maybeEndFirstRound();
+            }
             refused.remove(source.name());
         } catch (JdbiException e) {
             if (database.isTransient(e)) {

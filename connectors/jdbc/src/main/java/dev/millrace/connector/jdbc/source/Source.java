@@ -21,6 +21,7 @@ final class Source {
     private final List<Source> parents = new ArrayList<>();
     private final Runnable afterFirstRound;
     private boolean hasBeenRead;
+    private boolean hasEndedFirstRound;
 
     Source(RelationRecords records, List<Scan> scans, Runnable afterFirstRound) {
         this.afterFirstRound = afterFirstRound;
@@ -79,6 +80,9 @@ final class Source {
 
     /** Returns when the next step is due; never, while the source waits for a parent. */
     long dueAtMs() {
+        if (hasBeenRead && !hasEndedFirstRound) {
+            return 0;
+        }
         return waitsForParent()
                 ? Long.MAX_VALUE
                 : scans.stream().mapToLong(Scan::dueAtMs).reduce(Long.MAX_VALUE, Math::min);
@@ -94,9 +98,18 @@ final class Source {
                 scan.step();
             }
         }
-        if (!hasBeenRead && isCaughtUp()) {
+        hasBeenRead |= scans.stream().allMatch(Scan::isCaughtUp);
+    }
+
+    boolean hasBeenRead() {
+        return hasBeenRead;
+    }
+
+    /** Runs the checks that follow the first round, when they are due. */
+    void maybeEndFirstRound() {
+        if (hasBeenRead && !hasEndedFirstRound) {
             afterFirstRound.run();
-            hasBeenRead = true;
+            hasEndedFirstRound = true;
         }
     }
 
@@ -106,7 +119,7 @@ final class Source {
     }
 
     boolean isCaughtUp() {
-        return scans.stream().allMatch(Scan::isCaughtUp);
+        return hasEndedFirstRound && scans.stream().allMatch(Scan::isCaughtUp);
     }
 
     private boolean waitsForParent() {

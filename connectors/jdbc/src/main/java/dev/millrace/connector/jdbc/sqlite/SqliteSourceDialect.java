@@ -6,8 +6,12 @@ import dev.millrace.connector.jdbc.dialect.Survey;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,15 @@ record SqliteSourceDialect(SqlTypes types) implements SourceDialect {
     @Override
     public boolean needsTransaction(int isolation) {
         return false;
+    }
+
+    /** Without a write-ahead log, a reader keeps all writers from committing. */
+    @Override
+    public List<String> beginSnapshot(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet mode = statement.executeQuery("PRAGMA journal_mode")) {
+            return mode.next() && mode.getString(1).equals("wal") ? List.of("BEGIN DEFERRED") : List.of();
+        }
     }
 
     @Override

@@ -11,6 +11,8 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handles;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ public final class Session {
     private final int timeoutSeconds;
     private volatile @Nullable Statement running;
     private List<String> beginning = List.of();
+    private @Nullable Snapshot held;
 
     public Session(Database database, SourceDialect dialect, int timeoutMs) {
         this.database = database;
@@ -57,6 +60,29 @@ public final class Session {
     /** Sets the statements with which each {@link #inSnapshot} begins, such as the import of a snapshot. */
     public void beginWith(List<String> statements) {
         beginning = statements;
+    }
+
+    /** Has each {@link #inSnapshot} see the same state until {@link #releaseSnapshot}, where the database can do that. No other query may come between. */
+    public void holdSnapshot() {
+        List<String> statements =
+                new ArrayList<>(database.call(handle -> dialect.beginSnapshot(handle.getConnection())));
+        if (!statements.isEmpty()) {
+            Optional.ofNullable(database.dialect().limitTransaction(0)).ifPresent(statements::add);
+            held = new Snapshot(dialect, statements);
+        }
+    }
+
+    /** Returns whether a failure has ended the held snapshot, and later rows are from another one. */
+    public boolean hasLostSnapshot() {
+        return held != null && held.isTorn();
+    }
+
+    public void releaseSnapshot() {
+        Snapshot ended = held;
+        held = null;
+        if (ended != null) {
+            database.run(handle -> ended.end(handle.getConnection()));
+        }
     }
 
     /** Reads the database's clock. */
@@ -103,11 +129,19 @@ public final class Session {
 
     /** Runs statements that see the same columns and rows, as far as the database can ensure that. */
     <T> T inSnapshot(Work<T> work) {
-        return run(Connection.TRANSACTION_REPEATABLE_READ, connection -> {
+        Work<T> prepared = connection -> {
             for (String sql : dialect.setUpSnapshot()) {
                 execute(connection, Sql.of(sql), FETCH_ROWS, ResultSet::next);
             }
             return work.run(connection);
+        };
+        Snapshot snapshot = held;
+        if (snapshot == null) {
+            return run(Connection.TRANSACTION_REPEATABLE_READ, prepared);
+        }
+        return database.call(handle -> {
+            handle.getConfig(Handles.class).setForceEndTransactions(false); // The transaction outlasts this call.
+            return snapshot.read(handle.getConnection(), prepared);
         });
     }
 

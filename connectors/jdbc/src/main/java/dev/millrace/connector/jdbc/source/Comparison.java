@@ -1,0 +1,58 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.rows.contract.problem.Code;
+import java.util.List;
+import org.apache.kafka.connect.errors.RetriableException;
+
+/**
+ * Has a mirror without a log read all its tables in one snapshot, so that each comparison ends at a state that the database has had.
+ * The checks of the tables come afterwards, since they need the present catalog. Reading thread only.
+ */
+final class Comparison {
+
+    /** A reading that loses its snapshot later goes on. It might never end otherwise, as on a replica that cancels long transactions. */
+    private static final long RESTART_MS_MAX = 20_000;
+
+    private enum Phase {
+        DUE,
+        READING,
+        /** Also for any source that is no mirror. */
+        OVER
+    }
+
+    private final Session session;
+    private Phase phase;
+    private long startMs;
+
+    Comparison(Session session, boolean isMirror) {
+        this.session = session;
+        this.phase = isMirror ? Phase.DUE : Phase.OVER;
+    }
+
+    boolean isReading() {
+        return phase == Phase.READING;
+    }
+
+    /** Call it before each turn of the sources. */
+    void advance(List<Source> sources, long nowMs) {
+        if (phase == Phase.DUE) {
+            session.holdSnapshot();
+            startMs = nowMs;
+            phase = Phase.READING;
+        }
+        boolean isTorn = session.hasLostSnapshot();
+        if (isTorn && nowMs - startMs < RESTART_MS_MAX) {
+            throw new RetriableException("the reading has lost its snapshot, so all tables are read again");
+        }
+        if (phase == Phase.READING && sources.stream().allMatch(Source::hasBeenRead)) {
+            phase = Phase.OVER;
+            session.releaseSnapshot();
+            if (isTorn) {
+                Code.INCOMPLETE_TARGET.warn(
+                        "The reading has lost its snapshot, as after a TRUNCATE or a broken connection. Readers of the targets may see a"
+                                + " part of a transaction until the next comparison.");
+            }
+        }
+    }
+}
