@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -60,14 +61,20 @@ public final class Announcer {
         };
     }
 
-    /** Returns the announcement to write, unless it would say nothing new. */
+    /**
+     * Returns the announcement to write, unless it would say nothing new.
+     *
+     * @param isFilled tells whether a topic that no announcement has listed so far has all its rows
+     */
     public Optional<Announcement> announce(
-            Map<TopicPartition, Long> written, boolean isLoading, @Nullable Lineage input) {
+            Map<TopicPartition, Long> written, boolean isLoading, @Nullable Lineage input, Predicate<String> isFilled) {
         Map<TopicPartition, Long> claimed = new HashMap<>(written);
         claimed.keySet().removeIf(partition -> !ends.containsKey(partition.topic()));
         TopicEnds.advance(ends, claimed);
         WriterHistory stored = image.writer(connector);
-        Map<String, List<Long>> changed = new TopicEnds(stored.announced.base(), Map.of()).differing(ends);
+        Map<String, List<Long>> listed = new HashMap<>(ends);
+        listed.keySet().removeIf(topic -> !stored.announced.has(topic) && !isFilled.test(topic));
+        Map<String, List<Long>> changed = new TopicEnds(stored.announced.base(), Map.of()).differing(listed);
         unreadBase = stored.announced.base().equals(unreadBase) ? null : unreadBase;
         // Lists of changes grow until the next full list. With 900 topics, that follows after 30 have changed.
         boolean listsAll =
@@ -75,12 +82,12 @@ public final class Announcer {
         var made = new Announcement(
                 stored.generation,
                 listsAll ? null : stored.base,
-                listsAll ? Map.copyOf(ends) : changed,
+                listsAll ? listed : changed,
                 isLoading,
                 input);
         boolean isStored = isLoading == stored.states.isEmpty()
                 && Objects.equals(input, stored.lastInput())
-                && stored.announced.differing(ends).isEmpty();
+                && stored.announced.differing(listed).isEmpty();
         boolean isNew = !isStored && !made.equals(lastMade);
         lastMade = made;
         unreadBase = isNew && listsAll ? made.ends() : unreadBase;

@@ -2,8 +2,10 @@ package dev.millrace.connect.position;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,7 +28,8 @@ public final class MirrorPositions {
 
         void setUnfinished(boolean isUnfinished);
 
-        void announce(Map<TopicPartition, Long> written, boolean isLoading);
+        /** See {@link Announcer#announce}. */
+        void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled);
     }
 
     /**
@@ -42,7 +45,8 @@ public final class MirrorPositions {
     }
 
     private final Port port;
-    private final Supplier<Set<String>> knownTopics;
+    private final Supplier<List<String>> writtenTopics;
+    private final Supplier<List<String>> presentTopics;
     private final Set<String> claimed = new HashSet<>();
     private final Map<TopicPartition, Long> unannounced = new HashMap<>();
     private boolean hasStarted;
@@ -51,10 +55,14 @@ public final class MirrorPositions {
     private boolean needsConfirmation;
     private long lookupAtMs;
 
-    /** @param knownTopics the topics that the mirror has written or is about to write */
-    public MirrorPositions(Port port, Supplier<Set<String>> knownTopics) {
+    /**
+     * @param writtenTopics the topics that have got records, or whose tables were found empty
+     * @param presentTopics the topics of the tables that the source has
+     */
+    public MirrorPositions(Port port, Supplier<List<String>> writtenTopics, Supplier<List<String>> presentTopics) {
         this.port = port;
-        this.knownTopics = knownTopics;
+        this.writtenTopics = writtenTopics;
+        this.presentTopics = presentTopics;
     }
 
     /** A source that starts again repeats an unfinished transaction, and the commits before the end of that are no positions. */
@@ -69,7 +77,8 @@ public final class MirrorPositions {
     }
 
     private void claim(Set<String> needed) {
-        Set<String> added = new HashSet<>(knownTopics.get());
+        Set<String> added = new HashSet<>(writtenTopics.get());
+        added.addAll(presentTopics.get());
         added.addAll(needed);
         added.removeAll(claimed);
         if (!hasStarted || !added.isEmpty()) {
@@ -104,7 +113,7 @@ public final class MirrorPositions {
         if (completeness.isWhole() && !needsConfirmation) {
             announce(completeness.unfinishedTopics(), nowMs);
         } else if (!hasPosition && !unannounced.isEmpty()) {
-            port.announce(take(Set.of()), true);
+            port.announce(take(Set.of()), true, topic -> true);
         }
     }
 
@@ -116,7 +125,7 @@ public final class MirrorPositions {
             lookupAtMs = nowMs;
         }
         if (looksUp || !hasPosition || !unannounced.isEmpty()) {
-            port.announce(take(unfinishedTopics), false);
+            port.announce(take(unfinishedTopics), false, topic -> !unfinishedTopics.contains(topic) && writtenTopics.get().contains(topic));
             hasPosition = true;
         }
         if (isUnfinished && unfinishedTopics.isEmpty()) {

@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The end offsets of topics. The positions of a writer share their base, so that each takes memory only for the topics that have changed.
- * Lists are by partition, and have no trailing zeros. A topic without records need not have one.
+ * Lists are by partition, and have no trailing zeros. A topic has none until its writer has filled it, and then an empty one if it has no records.
  */
 record TopicEnds(Map<String, List<Long>> base, Map<String, List<Long>> changed) {
     static final TopicEnds NONE = new TopicEnds(Map.of(), Map.of());
@@ -17,6 +17,10 @@ record TopicEnds(Map<String, List<Long>> base, Map<String, List<Long>> changed) 
     List<Long> of(String topic) {
         List<Long> ends = changed.get(topic);
         return ends != null ? ends : base.getOrDefault(topic, List.of());
+    }
+
+    boolean has(String topic) {
+        return changed.containsKey(topic) || base.containsKey(topic);
     }
 
     long of(TopicPartition partition) {
@@ -41,7 +45,7 @@ record TopicEnds(Map<String, List<Long>> base, Map<String, List<Long>> changed) 
     Map<String, List<Long>> differing(Map<String, List<Long>> ends) {
         Map<String, List<Long>> found = new HashMap<>();
         ends.forEach((topic, ofTopic) -> {
-            if (!ofTopic.equals(of(topic))) {
+            if (!has(topic) || !ofTopic.equals(of(topic))) {
                 found.put(topic, ofTopic);
             }
         });

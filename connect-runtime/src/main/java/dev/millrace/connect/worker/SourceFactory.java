@@ -203,9 +203,7 @@ record SourceFactory(
                 : storage.positionsOf(owner.task().connector(), services.adminFor(owner, held));
         return port == null
                 ? null
-                : new MirrorPositions(
-                        port, () -> Stream.concat(stored.writtenTopics().stream(), source.topics().stream())
-                                .collect(Collectors.toSet()));
+                : new MirrorPositions(port, stored::writtenTopics, source::topics);
     }
 
     private LogRelay.Ports mirrorWork(Clients.Owner owner, List<AutoCloseable> held) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -17,18 +18,21 @@ class MirrorPositionsTest implements MirrorPositions.Port {
 
     private final List<String> announced = new ArrayList<>();
     private final Set<String> claimed = new HashSet<>();
+    private final List<String> writtenTopics = new ArrayList<>();
+    private Predicate<String> isFilled;
     private boolean hasPosition = true;
     private boolean isUnfinished;
     private MirrorPositions mirror = start();
     private long end;
 
     private MirrorPositions start() {
-        return new MirrorPositions(this, () -> Set.of("orders"));
+        return new MirrorPositions(this, () -> writtenTopics, () -> List.of("orders"));
     }
 
     private void commit(String topic, Completeness completeness) {
         mirror.beforeRecord(topic);
         mirror.beforeCommit(completeness);
+        writtenTopics.add(topic);
         mirror.afterCommit(completeness, Map.of(first(topic), ++end), 0);
     }
 
@@ -71,7 +75,10 @@ class MirrorPositionsTest implements MirrorPositions.Port {
         var loadsLines = new Completeness(true, true, Set.of("lines"));
         commit("lines", loadsLines);
         commit("orders", loadsLines);
+        assertThat(isFilled).accepts("orders").rejects("lines", "unread");
+
         mirror.afterCommit(Completeness.EQUAL, Map.of(), 0);
+        assertThat(isFilled).accepts("orders", "lines").rejects("unread");
 
         assertThat(announced).containsExactly("{}", "{orders-0=2}", "{lines-0=1}");
     }
@@ -100,7 +107,8 @@ class MirrorPositionsTest implements MirrorPositions.Port {
     }
 
     @Override
-    public void announce(Map<TopicPartition, Long> written, boolean isLoading) {
+    public void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> filled) {
+        isFilled = filled;
         announced.add((isLoading ? "loading " : "") + written);
     }
 }

@@ -36,11 +36,29 @@ class PositionChoiceTest {
 
     @Test
     void a_first_load_may_be_read_but_is_no_step() {
-        shop.announcer.announce(Map.of(first("orders"), 5L), true, null).ifPresent(shop::write);
+        shop.announcer.announce(Map.of(first("orders"), 5L), true, null, topic -> true).ifPresent(shop::write);
 
         assertThat(sink.kindOf("orders")).isEqualTo(Kind.LOADING);
         assertThat(totals.choice.loaded(Set.of("orders"))).isEqualTo(Map.of(first("orders"), 5L));
         assertThat(totals.choice.nextStep(Set.of("orders"), null)).isNull();
+    }
+
+    @Test
+    void a_job_takes_no_step_before_an_added_table_is_loaded_or_found_empty() {
+        load();
+        Set<String> inputs = Set.of("orders", "payments");
+        Writer restarted = log.mirror("shop", "orders", "lines", "notes", "payments");
+        assertThat(totals.choice.nextStep(inputs, null)).isNull();
+
+        log.loading.add("payments");
+        restarted.commit("orders");
+        assertThat(totals.choice.nextStep(inputs, null)).isNull();
+        assertThat(totals.choice.nextStep(Set.of("orders"), totals.at)).isNotNull();
+
+        log.loading.clear();
+        restarted.commit();
+        assertThat(totals.choice.nextStep(inputs, null).ends())
+                .isEqualTo(Map.of(first("orders"), 2L, first("payments"), 0L));
     }
 
     @Test
@@ -142,7 +160,7 @@ class PositionChoiceTest {
 
     @Test
     void a_late_announcement_of_a_replaced_task_is_ignored() {
-        var late = shop.announcer.announce(Map.of(first("orders"), 1L), false, null);
+        var late = shop.announcer.announce(Map.of(first("orders"), 1L), false, null, topic -> true);
         log.mirror("shop", "orders").commit("orders", "orders");
         shop.write(late.orElseThrow());
 
@@ -177,10 +195,10 @@ class PositionChoiceTest {
 
     @Test
     void a_change_is_never_relative_to_a_list_that_is_about_to_be_replaced() {
-        var first = shop.announcer.announce(Map.of(first("orders"), 1L), false, null);
-        var second = shop.announcer.announce(Map.of(first("orders"), 2L), false, null);
+        var first = shop.announcer.announce(Map.of(first("orders"), 1L), false, null, topic -> true);
+        var second = shop.announcer.announce(Map.of(first("orders"), 2L), false, null, topic -> true);
         shop.write(first.orElseThrow());
-        var third = shop.announcer.announce(Map.of(first("orders"), 3L), false, null);
+        var third = shop.announcer.announce(Map.of(first("orders"), 3L), false, null, topic -> true);
         shop.write(second.orElseThrow());
         shop.write(third.orElseThrow());
 
@@ -192,7 +210,7 @@ class PositionChoiceTest {
         load();
         Position chosen = sink.newest(Set.of("totals"));
         totals.write(totals.announcer
-                .announce(Map.of(first("totals"), 9L), false, totals.choice.lineageOf(totals.at))
+                .announce(Map.of(first("totals"), 9L), false, totals.choice.lineageOf(totals.at), topic -> true)
                 .orElseThrow());
 
         assertThat(sink.holds(chosen)).isTrue();

@@ -20,6 +20,7 @@ final class TestPositions implements PositionImage.Deployed {
     }
 
     final Set<String> halted = new HashSet<>();
+    final Set<String> loading = new HashSet<>();
     final Set<String> deleted = new HashSet<>();
     final Map<TopicPartition, Long> ends = new HashMap<>();
     final List<Stored> records = new ArrayList<>();
@@ -50,7 +51,7 @@ final class TestPositions implements PositionImage.Deployed {
         /** Adds a record to each of the topics. */
         void commit(String... topics) {
             Stream.of(topics).forEach(topic -> ends.merge(first(topic), 1L, Long::sum));
-            announcer.announce(ends, false, null).ifPresent(this::write);
+            announcer.announce(ends, false, null, topic -> !loading.contains(topic)).ifPresent(this::write);
         }
 
         /** Ends a step, after which the job's topic has as many records as its inputs together. */
@@ -59,7 +60,7 @@ final class TestPositions implements PositionImage.Deployed {
             ends.put(
                     first(name),
                     step.ends().values().stream().mapToLong(end -> end).sum());
-            announcer.announce(ends, false, choice.lineageOf(step)).ifPresent(this::write);
+            announcer.announce(ends, false, choice.lineageOf(step), topic -> true).ifPresent(this::write);
         }
 
         void step(String... inputs) {

@@ -11,6 +11,7 @@ import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -132,13 +133,13 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
 
     @Override
     public synchronized void announce(Position input, Map<TopicPartition, Long> written) {
-        locked(() -> announcer.announce(written, false, choice.lineageOf(input)))
+        locked(() -> announcer.announce(written, false, choice.lineageOf(input), topic -> true))
                 .ifPresent(record -> store.write(connector, record));
     }
 
     @Override
-    public synchronized void announce(Map<TopicPartition, Long> written, boolean isLoading) {
-        locked(() -> announcer.announce(written, isLoading, null)).ifPresent(record -> store.write(connector, record));
+    public synchronized void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled) {
+        locked(() -> announcer.announce(written, isLoading, null, isFilled)).ifPresent(record -> store.write(connector, record));
     }
 
     @Override
