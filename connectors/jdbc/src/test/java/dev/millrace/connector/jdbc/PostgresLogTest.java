@@ -7,6 +7,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Struct;
@@ -354,7 +355,9 @@ class PostgresLogTest extends LogFixture {
         try (Handle writer = session()) {
             writer.begin().execute("insert into later values (7, 'slow')");
             source.start();
-            until("READ");
+            assertThat(until("READ"))
+                    .map(SourceRecord::value)
+                    .contains(new SourceEvent.Outdated(Set.of("later"), false));
             sql("update t set v = 'b'");
             until("1=b");
             writer.commit();

@@ -86,7 +86,7 @@ final class MirroredTable {
     /** The readings in a row after which the topic has still missed a change. */
     int futileReadings;
 
-    /** Whether the table has come while this task runs, and its topic has never been equal to it. */
+    /** Whether this task is the first to find the table, and its topic has never been equal to it. */
     boolean isNew;
 
     boolean hasBeenRead;

@@ -128,7 +128,7 @@ final class MirroredTables {
                     MirroredTable former = table;
                     table = new MirroredTable(tableTopics.planner(source), source, definitions.of(source), version);
                     table.continueAt(out.offset(Mirror.tablePartition(topic)), stored.contains(topic), log);
-                    table.isNew = former == null ? !isFirst && !stored.contains(topic) : former.isNew;
+                    table.isNew = former == null ? !stored.contains(topic) : former.isNew;
                     if (former != null && config.workerCompares && table.retypesColumnOf(former)) {
                         table.state = MirroredTable.State.MUTED;
                     }
