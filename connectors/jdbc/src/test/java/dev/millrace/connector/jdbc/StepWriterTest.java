@@ -291,6 +291,44 @@ class StepWriterTest {
         }
 
         @ParameterizedTest
+        @ValueSource(strings = {"date 2025-01-01", "timestamp 2025-01-01T10:00:00", "decimal(9,2) 5", "text a"})
+        void a_parent_with_another_id_keeps_a_unique_value_of_any_usual_kind(String typeAndValue) {
+            assumeSavepoints();
+            String[] words = typeAndValue.split(" ", -1);
+            boolean isText = words[0].equals("text");
+            assumeTrue(!isText || kind == TestDatabase.POSTGRESQL || kind == TestDatabase.SQLITE, "no index on an expression");
+            start(Long.MAX_VALUE, """
+                    create table t (id int primary key, v %s not null);
+                    create unique index t_v on t (%s);
+                    create table u (id int primary key, v int not null, foreign key (v) references t (id));
+                    """.formatted(words[0], isText ? "lower(v)" : "v"));
+            step("t1=" + words[1] + " u1=1");
+
+            step("t1 t2=" + words[1] + " u1=2");
+
+            assertThat(sink.texts("select id from t")).containsExactly("2");
+            assertThat(rows("u")).containsExactly("1 2");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void no_cascade_takes_the_children_of_a_unique_value_that_stays(long memory) {
+            assumeSavepoints();
+            start(memory, """
+                    create table t (id int primary key, v int not null unique);
+                    create table u (id int primary key, v int not null, foreign key (v) references t (v) on delete cascade);
+                    insert into t values (1, 5);
+                    insert into u values (1, 5);
+                    """);
+
+            assertThatThrownBy(() -> step("t1 t2=5")).isInstanceOf(RetriableException.class);
+            assertThat(rows("u")).containsExactly("1 5");
+
+            step("u1");
+            assertThat(rows("t")).containsExactly("2 5");
+        }
+
+        @ParameterizedTest
         @ValueSource(longs = {1, Long.MAX_VALUE})
         void rows_that_refer_to_each_other_come_and_go_and_an_orphan_waits(long memory) {
             assumeSavepoints();

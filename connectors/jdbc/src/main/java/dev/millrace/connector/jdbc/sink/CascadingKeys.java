@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
@@ -16,9 +17,13 @@ import java.util.stream.Stream;
 record CascadingKeys(Database database, List<ForeignKey> keys) {
 
     static CascadingKeys to(TableName table, Database database) {
+        return to(table, database, database.catalog().foreignKeys());
+    }
+
+    static CascadingKeys to(TableName table, Database database, List<ForeignKey> known) {
         return new CascadingKeys(
                 database,
-                database.catalog().foreignKeys().stream()
+                known.stream()
                         .filter(key -> key.parent().equals(table) && !key.restrictsDeletes())
                         .toList());
     }
@@ -42,11 +47,25 @@ record CascadingKeys(Database database, List<ForeignKey> keys) {
                 .findFirst();
     }
 
+    /** Returns whether a delete by key would change other rows. */
+    boolean reachRowsFrom(SinkRow delete) {
+        Dialect dialect = database.dialect();
+        List<String> columns = delete.target().identity();
+        Key deleted = delete.valuesOf(columns);
+        return deleted != null && keys.stream().anyMatch(key -> hasChild(
+                key,
+                " WHERE (" + dialect.list(key.childColumns()) + ") IN (" + dialect.select(key.parent(), key.parentColumns(), columns) + ")",
+                deleted));
+    }
+
     private boolean refersTo(ForeignKey key, SinkRow row) {
         Key parent = row.valuesOf(key.parentColumns());
-        return parent != null
-                && database.call(handle -> new ValueStatements(handle.getConnection(), database.dialect())
-                        .exist(key.child(), database.dialect().where(key.childColumns()), List.of(parent.values()))
-                        .get(0));
+        return parent != null && hasChild(key, database.dialect().where(key.childColumns()), parent);
+    }
+
+    private boolean hasChild(ForeignKey key, String where, Key parameters) {
+        return database.call(handle -> new ValueStatements(handle.getConnection(), database.dialect())
+                .exist(key.child(), where, List.of(parameters.values()))
+                .get(0));
     }
 }

@@ -7,7 +7,13 @@ import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * transaction. The database may refuse any of them.
  */
 final class InterimRows {
+    private static final LocalDate FAR_DATE = LocalDate.of(3000, 1, 1);
+
     private final Catalog catalog;
     private final NetChanges keys;
     private final Map<TableName, List<TableColumn>> uniqueColumns = new HashMap<>();
@@ -44,8 +52,12 @@ final class InterimRows {
         return List.of(deletes ? row.clearing(nullable) : row.withNulls(Dialect.names(nullable)));
     }
 
-    /** Returns the changes that free the unique values of a stored row. It is deleted if that loses nothing. */
-    List<SinkRow> withoutUniqueValues(SinkRow row) {
+    /**
+     * Returns the changes that free the unique values of a stored row. It is deleted if that loses nothing.
+     *
+     * @param inAnyColumn whether to change the columns without an index too
+     */
+    List<SinkRow> withoutUniqueValues(SinkRow row, boolean inAnyColumn) {
         Target target = row.target();
         if (target.keys() == 0) {
             return List.of();
@@ -57,7 +69,8 @@ final class InterimRows {
             return List.of(row.clearing(List.of()).as(SinkRow.Action.DELETE));
         }
         List<SinkRow> updates = new ArrayList<>();
-        for (TableColumn column : uniqueColumns.computeIfAbsent(table.name(), name -> uniqueColumnsOf(table))) {
+        Collection<TableColumn> columns = inAnyColumn ? table.columns().values() : uniqueColumns.computeIfAbsent(table.name(), name -> uniqueColumnsOf(table));
+        for (TableColumn column : columns) {
             Object value = column.nullable() && !column.primaryKey() ? null : unusedValue(column);
             if (mayChange(row, column) && (value != null || column.nullable())) {
                 SinkRow update = row.clearing(List.of(column));
@@ -105,9 +118,18 @@ final class InterimRows {
                     ? -high
                     : high; // A high one would move an auto-increment.
         }
-        if (type.isText()) {
-            return "~" + Long.toString(number, Character.MAX_RADIX);
-        }
-        return type.name().equalsIgnoreCase("uuid") ? new UUID(0, number).toString() : null;
+        // MySQL's TIMESTAMP begins in 1970.
+        LocalDateTime moment = LocalDate.EPOCH.atStartOfDay().plusDays(2).plusSeconds(number);
+        return switch (type.kind()) {
+            case TEXT, PADDED_TEXT -> "~" + Long.toString(number, Character.MAX_RADIX);
+            case DECIMAL ->
+                type.size() == 0
+                        ? BigDecimal.valueOf(Long.MAX_VALUE - number)
+                        : new BigDecimal(BigInteger.TEN.pow(type.size()).subtract(BigInteger.valueOf(number)), type.scale());
+            case DATE -> FAR_DATE.plusDays(number);
+            case TIMESTAMP -> moment;
+            case TIMESTAMP_WITH_ZONE -> moment.atOffset(ZoneOffset.UTC);
+            default -> type.name().equalsIgnoreCase("uuid") ? new UUID(0, number).toString() : null;
+        };
     }
 }

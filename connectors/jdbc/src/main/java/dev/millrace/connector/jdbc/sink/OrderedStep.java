@@ -50,6 +50,7 @@ final class OrderedStep {
     private static final class Remainder {
         long rows;
         long refused;
+        boolean hasRefusedUpserts;
         int nextRank = NO_RANK;
         final Set<TableName> parentsWithDeletes = new HashSet<>();
     }
@@ -187,10 +188,14 @@ final class OrderedStep {
             left.nextRank = Math.min(left.nextRank, change.rank);
             if (isKeyedDelete(change.row)
                     && withDuplicates.contains(change.row.target().table())) {
-                writeInterim(interim.withoutUniqueValues(change.row));
+                freeUniqueValues(change.row);
             }
         }
-        writeHalving(changes.subList(0, changes.size() - later.size()), later);
+        List<Change> due = new ArrayList<>();
+        for (Change change : changes.subList(0, changes.size() - later.size())) {
+            (cascadesTooEarly(change.row) ? later : due).add(change);
+        }
+        writeHalving(due, later);
         later.stream()
                 .filter(change -> change.rank > 0 && isKeyedDelete(change.row))
                 .forEach(change ->
@@ -200,6 +205,14 @@ final class OrderedStep {
                 : later.stream().map(Change::item).toList();
         left.rows += remaining.size();
         return remaining;
+    }
+
+    /** The children of a deleted row may belong to a refused one, which is to take its unique value. A cascade would lose them. */
+    private boolean cascadesTooEarly(SinkRow row) {
+        TableName table = row.target().table();
+        return before.hasRefusedUpserts
+                && isKeyedDelete(row)
+                && CascadingKeys.to(table, parts.database(), parts.net().keysOf(table)).reachRowsFrom(row);
     }
 
     /** Returns the rows that count, by rank and table. Records with different keys may be of one row, whose last upsert decides. */
@@ -264,6 +277,7 @@ final class OrderedStep {
             parts.badRecords().leaveOut(changes.get(0).item.record());
         } else if (mayPassLater(changes.get(0).row, refusal)) {
             left.refused++;
+            left.hasRefusedUpserts |= changes.get(0).row.action() != SinkRow.Action.DELETE;
             later.addAll(changes);
         } else {
             parts.writer().checkTables();
@@ -307,7 +321,7 @@ final class OrderedStep {
             writeInterim(interim.withoutParents(row));
         } else {
             withDuplicates.add(row.target().table());
-            writeInterim(interim.withoutUniqueValues(row));
+            freeUniqueValues(row);
         }
         return true;
     }
@@ -319,6 +333,11 @@ final class OrderedStep {
                 .flatMap(key -> Stream.of(key.parent(), key.child()))
                 .allMatch(parts.database().terms()::hasTopic);
         return parts.badRecords().failTheTask() && !step.hasPlainInput() && writesAllTables;
+    }
+
+    /** The last try changes all columns, since the catalog does not tell those of an expression such as {@code lower(mail)}. */
+    private void freeUniqueValues(SinkRow row) {
+        writeInterim(interim.withoutUniqueValues(row, futileRounds == FUTILE_ROUNDS_MAX - 1));
     }
 
     private void writeInterim(List<SinkRow> rows) {
