@@ -34,6 +34,17 @@ public final class Announcer {
         this.isMirror = isMirror;
     }
 
+    /** Returns the announcement of these ends in place of a writer that {@linkplain PositionImage#restingWriters rests}, if it has news. */
+    public static Optional<Announcement> whileResting(PositionImage image, String connector, Map<TopicPartition, Long> found) {
+        WriterHistory writer = image.writer(connector);
+        if (!image.isResting(writer)) {
+            return Optional.empty();
+        }
+        var standIn = new Announcer(image, connector, writer.isMirror());
+        boolean needsClaim = standIn.beginLookup(Objects.requireNonNull(writer.claim).topics()).apply(found).isPresent();
+        return needsClaim ? Optional.empty() : standIn.announce(Map.of(), false, writer.lastInput(), topic -> false);
+    }
+
     public Set<String> topics() {
         return Set.copyOf(ends.keySet());
     }

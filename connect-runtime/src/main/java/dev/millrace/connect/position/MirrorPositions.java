@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Decides which commits of a mirror are positions, and announces them. Task's thread only. */
 public final class MirrorPositions {
     /** Others may write to a mirror's topics too. Its readers get those records after at most this time. */
-    private static final long LOOKUP_MS = 5_000;
+    public static final long LOOKUP_MS = 5_000;
 
     /** The mirror's side of the topic of positions. Only the announcements don't wait for the brokers. */
     public interface Port {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ public final class PositionImage {
         /** Returns whether it is failed, paused or stopped. */
         boolean isHalted(String connector);
     }
+
+    /** The note by which a mirror tells whether its topics may have a part of a transaction or of a comparison. */
+    public static final String UNFINISHED = "unfinished";
 
     private final Deployed deployed;
     private final Map<String, WriterHistory> writers = new HashMap<>();
@@ -89,6 +93,21 @@ public final class PositionImage {
 
     public boolean hasPosition(String connector) {
         return !writer(connector).states.isEmpty();
+    }
+
+    public boolean isUnfinished(String mirror) {
+        return writer(mirror).isUnfinished();
+    }
+
+    /** Returns the halted writers whose topics have no part of a later state, with those topics. */
+    public Map<String, Set<String>> restingWriters() {
+        return writers.values().stream()
+                .filter(this::isResting)
+                .collect(Collectors.toMap(writer -> writer.name, writer -> Objects.requireNonNull(writer.claim).topics()));
+    }
+
+    boolean isResting(WriterHistory writer) {
+        return isDeployed(writer) && deployed.isHalted(writer.name) && !writer.states.isEmpty() && !writer.isUnfinished();
     }
 
     public boolean hasNote(String connector, String name) {

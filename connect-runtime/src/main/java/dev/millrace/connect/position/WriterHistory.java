@@ -79,6 +79,15 @@ final class WriterHistory {
         return lastInput;
     }
 
+    /** Returns whether the topics may have a part of a later state. A mirror notes when they have, and a job when they have not. */
+    boolean isUnfinished() {
+        Positions.Note mark = notes.get(isMirror() ? PositionImage.UNFINISHED : Positions.AT_REST);
+        if (isMirror()) {
+            return mark != null && Boolean.parseBoolean(mark.text());
+        }
+        return mark == null || notes.values().stream().noneMatch(note -> mark.text().equals(Long.toString(note.number())));
+    }
+
     void onGeneration(long seen) {
         if (seen > generation) {
             generation = seen;

@@ -18,6 +18,7 @@ import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
 import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.connect.worker.storage.RestingWriters;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.Hold;
@@ -82,6 +83,7 @@ public final class RunningWorker implements AutoCloseable {
     private final ConfigValidator validator;
     private final OffsetRequests offsetRequests;
     private final JobState jobState;
+    private final RestingWriters restingWriters;
     private volatile @Nullable CodeStore code;
     private volatile @Nullable Supplier<Deployment> localDeployment;
 
@@ -140,6 +142,7 @@ public final class RunningWorker implements AutoCloseable {
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)
                 : new SoleWorker(config.workerId());
         Optional.ofNullable(storage.positions()).ifPresent(positions -> positions.setWorkers(group::workers));
+        this.restingWriters = new RestingWriters(storage, new ClusterAdmin(admin), this::isFirst);
         this.publisher = new StatusPublisher(
                 config.workerId(), config.configTopic().name(), storage, group, secrets::hide, clock);
         this.statuses = new StatusView(storage, group, config.workerId(), clock);
@@ -187,6 +190,7 @@ public final class RunningWorker implements AutoCloseable {
             worker.reconciler.hold(hold);
             worker.reconciler.start();
             worker.jobState.start();
+            worker.restingWriters.start();
             return worker;
         } catch (RuntimeException e) {
             TaskWithResources.closeAll(opened);
@@ -402,6 +406,7 @@ public final class RunningWorker implements AutoCloseable {
 
     @Override
     public void close() {
+        restingWriters.close();
         reconciler.close();
         jobState.close();
         committer.close();

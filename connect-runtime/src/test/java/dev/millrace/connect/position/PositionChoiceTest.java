@@ -4,7 +4,9 @@ import static dev.millrace.connect.position.TestPositions.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.position.TestPositions.Writer;
+import dev.millrace.connect.position.PositionRecord.Posting;
 import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
 import dev.millrace.rows.position.Positions.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -98,6 +100,38 @@ class PositionChoiceTest {
 
         assertThat(newest("orders", "totals", "ranks")).containsExactly(2L, 1L, 1L);
         assertThat(sink.heldBack(Set.of("orders", "ranks"))).isEqualTo(Map.of("totals", Set.of("ranks")));
+    }
+
+    @Test
+    void records_of_others_pass_a_halted_mirror_unless_it_has_left_a_transaction_unfinished() {
+        load();
+        assertThat(standIn(shop, "orders", 2)).isEqualTo(1);
+
+        log.halted.add("shop");
+        assertThat(standIn(shop, "orders", 2)).isEqualTo(2);
+
+        shop.write(new Posting(PositionImage.UNFINISHED, "true"));
+        assertThat(standIn(shop, "orders", 3)).isEqualTo(2);
+    }
+
+    @Test
+    void records_of_others_pass_a_halted_job_from_its_rest_until_its_next_roll_call() {
+        load();
+        totals.write(new Posting("round", "first term"));
+        log.halted.add("totals");
+        assertThat(standIn(totals, "totals", 2)).isEqualTo(1);
+
+        totals.write(new Posting(Positions.AT_REST, Long.toString(log.image.lastOffset())));
+        assertThat(standIn(totals, "totals", 2)).isEqualTo(2);
+
+        totals.write(new Posting("round", "second term"));
+        assertThat(standIn(totals, "totals", 3)).isEqualTo(2);
+    }
+
+    /** Returns the end up to which a sink reads a topic, after the workers have looked it up in place of its writer. */
+    private long standIn(Writer writer, String topic, long end) {
+        Announcer.whileResting(log.image, writer.name, Map.of(first(topic), end)).ifPresent(writer::write);
+        return newest(topic).get(0);
     }
 
     @Test

@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread. Methods answer from memory, unless they say that they wait for the brokers. Those throw a {@code KafkaException}.
  */
 public interface Positions {
+    /**
+     * The name of the note by which a job says that it has halted between two steps. Its text is the number of another note, and it holds
+     * until that one is replaced. The workers meanwhile announce the records that others write to the job's topics.
+     */
+    String AT_REST = "at-rest";
+
     /** How a topic is to be read. */
     enum Kind {
         /** It has no positions. */

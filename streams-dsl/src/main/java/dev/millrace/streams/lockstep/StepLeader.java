@@ -72,6 +72,11 @@ public final class StepLeader {
         return round;
     }
 
+    /** Returns whether the job's topics have no part of a further step. */
+    boolean isBetweenSteps() {
+        return round.phase() == Phase.FINISH && isAnnounced;
+    }
+
     Set<String> tasks() {
         return tasks;
     }

@@ -83,6 +83,14 @@ public final class StepMember {
         send(new RoundReport(done.term(), id, done.number(), wantsStep, tasks, written), nowMs);
     }
 
+    /** Ends this member's work, since the job is paused or stopped. The next roll call voids the note. */
+    public void onHalt() {
+        Positions.Note shown = positions.notes().get(ROUND);
+        if (leader != null && leader.isBetweenSteps() && shown != null && isOfTerm(shown, leader.round())) {
+            positions.post(Positions.AT_REST, Long.toString(shown.number()));
+        }
+    }
+
     private void follow(long nowMs) {
         Map<String, Positions.Note> notes = positions.notes();
         Positions.Note note = notes.get(ROUND);

@@ -86,6 +86,15 @@ final class StepDriver {
         leaveTerm();
     }
 
+    /** Call it when the thread is paused or closed. */
+    void halt() {
+        if (member != null) {
+            member.onHalt();
+        }
+        generation = tasks.generation();
+        reset();
+    }
+
     private void leaveTerm() {
         member = null;
         gate = null;
@@ -113,7 +122,9 @@ final class StepDriver {
 
     /** Learns the present round. Returns whether the tasks may process records. */
     boolean beforeTurn(boolean paused) throws InterruptedException {
-        if (generation != tasks.generation() || paused) {
+        if (paused) {
+            halt();
+        } else if (generation != tasks.generation()) {
             generation = tasks.generation();
             reset();
         }

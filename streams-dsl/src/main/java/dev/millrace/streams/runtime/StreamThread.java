@@ -255,6 +255,9 @@ public final class StreamThread implements Runnable {
                 runOnce();
             }
             commitLast();
+            if (steps != null) {
+                steps.halt();
+            }
         } catch (InterruptedException | InterruptException e) {
             LOG.warn("Interrupted: thread={}", number);
         } catch (Throwable e) {

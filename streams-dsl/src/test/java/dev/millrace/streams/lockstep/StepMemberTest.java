@@ -3,6 +3,7 @@ package dev.millrace.streams.lockstep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
 import dev.millrace.streams.lockstep.StepRound.Phase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -56,6 +57,27 @@ class StepMemberTest {
         assertThat(positions.notes().values())
                 .extracting(note -> StepRound.parse(note.text()).phase())
                 .containsExactly(Phase.ROLL_CALL);
+    }
+
+    @Test
+    void a_job_is_at_rest_only_if_it_halts_between_two_steps() {
+        var positions = new FakePositions(Map::of);
+        var member = new StepMember(
+                positions,
+                "only",
+                ALL_TASKS,
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals));
+        positions.reach(at(1));
+        for (member.update(0); positions.results.isEmpty(); member.update(0)) {
+            member.onHalt();
+            assertThat(positions.notes()).containsOnlyKeys("round");
+            member.onDone(Map.of(), false, 0);
+        }
+
+        member.onHalt();
+
+        assertThat(positions.notes().get(Positions.AT_REST).text())
+                .isEqualTo(Long.toString(positions.notes().get("round").number()));
     }
 
     @Test

@@ -176,6 +176,11 @@ public record ClusterAdmin(Admin client, Duration timeout) {
                 offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED), "find the ends of topics");
     }
 
+    /** Returns the ends before any open transaction. */
+    Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions) {
+        return get(offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED), "find the ends of topics");
+    }
+
     /** Waits until a reader of committed records reaches this end. A commit is acknowledged before its marker reaches the partition. */
     void awaitStable(TopicPartition partition, long end) {
         String action = "read topic " + partition.topic();

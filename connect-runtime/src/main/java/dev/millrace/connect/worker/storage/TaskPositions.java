@@ -5,6 +5,7 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.position.Announcer;
 import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.connect.position.PositionChoice;
+import dev.millrace.connect.position.PositionImage;
 import dev.millrace.connect.position.PositionRecord.Posting;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.position.Position;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects one task to the {@link PositionStore}. It never waits for the brokers under the store's lock. Thread-safe. */
 public final class TaskPositions implements Positions, MirrorPositions.Port {
-    private static final String UNFINISHED = "unfinished";
 
     private final WorkerStorage storage;
     private final PositionStore store;
@@ -159,12 +159,11 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
 
     @Override
     public boolean isUnfinished() {
-        Note note = notes().get(UNFINISHED);
-        return note != null && Boolean.parseBoolean(note.text());
+        return locked(() -> store.image.isUnfinished(connector));
     }
 
     @Override
     public void setUnfinished(boolean isUnfinished) {
-        store.writeNow(connector, new Posting(UNFINISHED, Boolean.toString(isUnfinished)));
+        store.writeNow(connector, new Posting(PositionImage.UNFINISHED, Boolean.toString(isUnfinished)));
     }
 }
