@@ -110,7 +110,8 @@ public final class MirrorPositions {
             claim(Set.of());
         }
         needsConfirmation &= !completeness.isConfirmed();
-        if (completeness.isWhole() && !needsConfirmation) {
+        // A reading that has sent nothing yet, as during an outage, leaves the topics at their position.
+        if ((completeness.isWhole() || (hasPosition && !isUnfinished)) && !needsConfirmation) {
             announce(completeness.unfinishedTopics(), nowMs);
         } else if (!hasPosition && !unannounced.isEmpty()) {
             port.announce(take(Set.of()), true, topic -> true);

@@ -71,6 +71,15 @@ class MirrorPositionsTest implements MirrorPositions.Port {
     }
 
     @Test
+    void the_ends_are_looked_up_while_the_source_is_away() {
+        commit("orders", Completeness.EQUAL);
+        mirror.onRestart();
+        mirror.afterCommit(Completeness.UNFINISHED, Map.of(), MirrorPositions.LOOKUP_MS);
+
+        assertThat(announced).containsExactly("{orders-0=1}", "{}");
+    }
+
+    @Test
     void a_new_table_appears_whole_while_the_others_go_on() {
         var loadsLines = new Completeness(true, true, Set.of("lines"));
         commit("lines", loadsLines);
