@@ -70,9 +70,11 @@ public final class PositionImage {
         claimants.values().removeIf(Set::isEmpty);
     }
 
-    /** Returns whether a connector has yet to claim its topics, and will. */
-    public boolean lacksClaim(String connector) {
-        return !hasClaim(connector) && deployed.allWorkersHavePositions();
+    /** Returns whether a connector has yet to claim its topics, or one of these further ones, and will. */
+    public boolean lacksClaim(String connector, Set<String> topics) {
+        Claim claim = writer(connector).claim;
+        return (claim == null || !hasClaim(connector) || !claim.topics().containsAll(topics))
+                && deployed.allWorkersHavePositions();
     }
 
     /** Returns the claims that void all positions of these topics' writers, by connector. */

@@ -7,10 +7,10 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.job.PlannedOrigins;
+import dev.millrace.connect.worker.storage.TaskPositions;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.position.Positions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -52,14 +53,15 @@ record PlannedWriters(
             boolean isMirror = Mirror.isEnabled(connector.config());
             if (!name.equals(job)
                     && (isMirror || connector.config().containsKey(AbstractJobConnector.APPLICATION_ID))) {
-                Positions positions = Objects.requireNonNull(storage.positionsOf(name, admin));
+                TaskPositions positions = Objects.requireNonNull(storage.positionsOf(name, admin));
                 boolean startsLater = StartAfter.of(connector.config()).contains(job);
                 // A writer that has caught up without a claim has no input, or runs on an earlier release.
+                // A mirror claims an added table only after its restart, and a job over plain input claims no topic.
                 writers.add(new PlannedOrigins.Writer(
                         isMirror,
                         topics.getOrDefault(name, List.of()),
                         positions::notes,
-                        () -> !startsLater && positions.awaitsClaimOf(name) && order.isBehind(name),
+                        read -> !startsLater && positions.awaitsClaimOf(name, isMirror ? read : Set.of()) && order.isBehind(name),
                         () -> !startsLater && order.isCatchingUp(name)));
             }
         }

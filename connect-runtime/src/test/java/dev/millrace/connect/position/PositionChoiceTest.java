@@ -49,7 +49,10 @@ class PositionChoiceTest {
     void a_job_takes_no_step_before_an_added_table_is_loaded_or_found_empty() {
         load();
         Set<String> inputs = Set.of("orders", "payments");
+        assertThat(log.image.lacksClaim("shop", inputs)).isTrue();
+
         Writer restarted = log.mirror("shop", "orders", "lines", "notes", "payments");
+        assertThat(log.image.lacksClaim("shop", inputs)).isFalse();
         assertThat(totals.choice.nextStep(inputs, null)).isNull();
 
         log.loading.add("payments");
@@ -266,7 +269,7 @@ class PositionChoiceTest {
 
         assertThat(sink.kindOf("totals")).isEqualTo(Kind.PLAIN);
         assertThat(totals.choice.kindOf("orders")).isEqualTo(Kind.PLAIN);
-        assertThat(log.image.lacksClaim("totals")).isFalse();
+        assertThat(log.image.lacksClaim("totals", Set.of())).isFalse();
     }
 
     @ParameterizedTest

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +29,21 @@ public final class PlannedOrigins implements JobOrigins {
      *
      * @param topics those that its pipeline has planned; a prefix ends with {@code *}
      * @param notes returns its own notes
-     * @param isAwaited whether it has yet to claim its topics, and is going to
+     * @param isAwaited tells whether it has yet to claim some of its topics, and is going to
      * @param isCatchingUp whether it has yet to reach the end of its input, and works on that
      */
     public record Writer(
             boolean isMirror,
             List<String> topics,
             Supplier<Map<String, Positions.Note>> notes,
-            BooleanSupplier isAwaited,
+            Predicate<Set<String>> isAwaited,
             BooleanSupplier isCatchingUp) {
         boolean writesOneOf(Set<String> read) {
-            return read.stream().anyMatch(topic -> ClaimRules.covers(topics, topic));
+            return !ownAmong(read).isEmpty();
+        }
+
+        Set<String> ownAmong(Set<String> read) {
+            return read.stream().filter(topic -> ClaimRules.covers(topics, topic)).collect(Collectors.toSet());
         }
     }
 
@@ -105,8 +111,10 @@ public final class PlannedOrigins implements JobOrigins {
         for (boolean hasGrown = true; hasGrown; ) {
             hasGrown = false;
             for (Writer writer : writers) {
-                if (writer.writesOneOf(inputs) || writer.writesOneOf(found)) {
-                    awaits |= writer.isAwaited().getAsBoolean();
+                Set<String> read = new HashSet<>(writer.ownAmong(inputs));
+                read.addAll(writer.ownAmong(found));
+                if (!read.isEmpty()) {
+                    awaits |= writer.isAwaited().test(read);
                     Positions.Note note =
                             writer.isMirror() ? null : writer.notes().get().get(INPUTS);
                     mayHaveMirror |= note == null;

@@ -67,8 +67,13 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
 
     @Override
     public boolean awaitsClaimOf(String writer) {
+        return awaitsClaimOf(writer, Set.of());
+    }
+
+    /** Also returns true while the writer's claim lacks one of the topics. */
+    public boolean awaitsClaimOf(String writer, Set<String> topics) {
         ConnectorPlan plan = storage.plan().image().connector(writer);
-        return plan != null && plan.target() != TargetState.STOPPED && locked(() -> store.image.lacksClaim(writer));
+        return plan != null && plan.target() != TargetState.STOPPED && locked(() -> store.image.lacksClaim(writer, topics));
     }
 
     @Override

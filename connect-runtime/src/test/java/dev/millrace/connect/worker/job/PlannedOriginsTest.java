@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A job reads the topic "in", and writes "out". */
 class PlannedOriginsTest {
     private static PlannedOrigins.Writer mirror(String topics, boolean isAwaited) {
-        return new PlannedOrigins.Writer(true, List.of(topics), Map::of, () -> isAwaited, () -> false);
+        return new PlannedOrigins.Writer(true, List.of(topics), Map::of, read -> isAwaited, () -> false);
     }
 
     /** @param inputs null for a job that has not started */
@@ -24,7 +24,7 @@ class PlannedOriginsTest {
                 false,
                 List.of(output),
                 () -> inputs == null ? Map.of() : Map.of("inputs", new Positions.Note(0, inputs)),
-                () -> isAwaited,
+                read -> isAwaited,
                 () -> false);
     }
 
@@ -43,6 +43,14 @@ class PlannedOriginsTest {
     }
 
     @Test
+    void it_waits_for_the_claim_of_a_table_that_is_added_to_a_mirror() {
+        var mirror = new PlannedOrigins.Writer(true, List.of("shop.*"), Map::of, read -> read.contains("shop.added"), () -> false);
+
+        assertThat(search(mirror, job("shop.a,shop.added", "in", false))).isNull();
+        assertThat(search(mirror, job("shop.a", "in", false))).containsOnly("shop.a");
+    }
+
+    @Test
     void it_waits_neither_for_other_mirrors_nor_for_plain_jobs_nor_in_a_loop() {
         assertThat(search(mirror("shop.*", true), job("events", "in", true))).containsOnly("events");
         assertThat(search(mirror("shop.*", false), job("shop.a,out", "in", true)))
@@ -53,7 +61,7 @@ class PlannedOriginsTest {
     void a_position_is_outdated_until_it_has_the_ends_at_which_the_mirror_has_caught_up() {
         var positions = new FakePositions();
         var isCatchingUp = new AtomicBoolean(true);
-        var mirror = new PlannedOrigins.Writer(true, List.of("in"), Map::of, () -> false, isCatchingUp::get);
+        var mirror = new PlannedOrigins.Writer(true, List.of("in"), Map::of, read -> false, isCatchingUp::get);
         var origins = new PlannedOrigins(positions, Set.of("in"), Set.of("out"), () -> List.of(mirror));
         positions.ends = at(1).ends();
         assertThat(origins.isOutdated(at(1))).isTrue();
