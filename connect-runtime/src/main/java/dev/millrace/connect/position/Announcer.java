@@ -35,13 +35,17 @@ public final class Announcer {
     }
 
     /** Returns the announcement of these ends in place of a writer that {@linkplain PositionImage#restingWriters rests}, if it has news. */
-    public static Optional<Announcement> whileResting(PositionImage image, String connector, Map<TopicPartition, Long> found) {
+    public static Optional<Announcement> whileResting(
+            PositionImage image, String connector, Map<TopicPartition, Long> found) {
         WriterHistory writer = image.writer(connector);
         if (!image.isResting(writer)) {
             return Optional.empty();
         }
         var standIn = new Announcer(image, connector, writer.isMirror());
-        boolean needsClaim = standIn.beginLookup(Objects.requireNonNull(writer.claim).topics()).apply(found).isPresent();
+        boolean needsClaim = standIn.beginLookup(
+                        Objects.requireNonNull(writer.claim).topics())
+                .apply(found)
+                .isPresent();
         return needsClaim ? Optional.empty() : standIn.announce(Map.of(), false, writer.lastInput(), topic -> false);
     }
 
@@ -91,11 +95,7 @@ public final class Announcer {
         boolean listsAll =
                 stored.base == null || unreadBase != null || (long) changed.size() * changed.size() > ends.size();
         var made = new Announcement(
-                stored.generation,
-                listsAll ? null : stored.base,
-                listsAll ? listed : changed,
-                isLoading,
-                input);
+                stored.generation, listsAll ? null : stored.base, listsAll ? listed : changed, isLoading, input);
         boolean isStored = isLoading == stored.states.isEmpty()
                 && Objects.equals(input, stored.lastInput())
                 && stored.announced.differing(listed).isEmpty();

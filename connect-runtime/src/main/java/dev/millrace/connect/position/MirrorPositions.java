@@ -126,7 +126,11 @@ public final class MirrorPositions {
             lookupAtMs = nowMs;
         }
         if (looksUp || !hasPosition || !unannounced.isEmpty()) {
-            port.announce(take(unfinishedTopics), false, topic -> !unfinishedTopics.contains(topic) && writtenTopics.get().contains(topic));
+            port.announce(
+                    take(unfinishedTopics),
+                    false,
+                    topic -> !unfinishedTopics.contains(topic)
+                            && writtenTopics.get().contains(topic));
             hasPosition = true;
         }
         if (isUnfinished && unfinishedTopics.isEmpty()) {

@@ -86,7 +86,10 @@ public final class PositionChoice {
         while (until >= (last == null ? 0 : last.number()) && (last != null || best == null)) {
             long number = lastChange(inputs.keySet(), until);
             long roundness = WriterHistory.roundness(number, until) / ROUNDNESS_MIN;
-            if (number >= 0 && roundness > bestRoundness && image.agree(inputs.keySet(), number, until) && areFilled(inputs, number)) {
+            if (number >= 0
+                    && roundness > bestRoundness
+                    && image.agree(inputs.keySet(), number, until)
+                    && areFilled(inputs, number)) {
                 Position candidate = position(number, inputs, writer -> writer.at(number));
                 if (last != null && !isAhead(candidate, last)) {
                     break;
@@ -101,8 +104,8 @@ public final class PositionChoice {
 
     /** A table that is added to a mirror is part of no position before it is loaded. A job would take it for empty. */
     private static boolean areFilled(Map<WriterHistory, List<String>> inputs, long number) {
-        return inputs.entrySet().stream()
-                .allMatch(own -> own.getValue().stream().allMatch(requireNonNull(own.getKey().at(number)).ends()::has));
+        return inputs.entrySet().stream().allMatch(own -> own.getValue().stream()
+                .allMatch(requireNonNull(own.getKey().at(number)).ends()::has));
     }
 
     /** A position also counts without new records if the mirrors upstream have moved, since sinks wait for its announcement. */

@@ -105,11 +105,15 @@ public final class PositionImage {
     public Map<String, Set<String>> restingWriters() {
         return writers.values().stream()
                 .filter(this::isResting)
-                .collect(Collectors.toMap(writer -> writer.name, writer -> Objects.requireNonNull(writer.claim).topics()));
+                .collect(Collectors.toMap(writer -> writer.name, writer -> Objects.requireNonNull(writer.claim)
+                        .topics()));
     }
 
     boolean isResting(WriterHistory writer) {
-        return isDeployed(writer) && deployed.isHalted(writer.name) && !writer.states.isEmpty() && !writer.isUnfinished();
+        return isDeployed(writer)
+                && deployed.isHalted(writer.name)
+                && !writer.states.isEmpty()
+                && !writer.isUnfinished();
     }
 
     public boolean hasNote(String connector, String name) {

@@ -85,7 +85,8 @@ final class WriterHistory {
         if (isMirror()) {
             return mark != null && Boolean.parseBoolean(mark.text());
         }
-        return mark == null || notes.values().stream().noneMatch(note -> mark.text().equals(Long.toString(note.number())));
+        return mark == null
+                || notes.values().stream().noneMatch(note -> mark.text().equals(Long.toString(note.number())));
     }
 
     void onGeneration(long seen) {

@@ -61,7 +61,9 @@ record PlannedWriters(
                         isMirror,
                         topics.getOrDefault(name, List.of()),
                         positions::notes,
-                        read -> !startsLater && positions.awaitsClaimOf(name, isMirror ? read : Set.of()) && order.isBehind(name),
+                        read -> !startsLater
+                                && positions.awaitsClaimOf(name, isMirror ? read : Set.of())
+                                && order.isBehind(name),
                         () -> !startsLater && order.isCatchingUp(name)));
             }
         }

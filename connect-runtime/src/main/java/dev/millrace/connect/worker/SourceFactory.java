@@ -53,8 +53,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Uuid;
@@ -201,9 +199,7 @@ record SourceFactory(
         TaskPositions port = clients.writesElsewhere(owner)
                 ? null
                 : storage.positionsOf(owner.task().connector(), services.adminFor(owner, held));
-        return port == null
-                ? null
-                : new MirrorPositions(port, stored::writtenTopics, source::topics);
+        return port == null ? null : new MirrorPositions(port, stored::writtenTopics, source::topics);
     }
 
     private LogRelay.Ports mirrorWork(Clients.Owner owner, List<AutoCloseable> held) {

@@ -3,8 +3,8 @@ package dev.millrace.connect.position;
 import static dev.millrace.connect.position.TestPositions.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.position.TestPositions.Writer;
 import dev.millrace.connect.position.PositionRecord.Posting;
+import dev.millrace.connect.position.TestPositions.Writer;
 import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import dev.millrace.rows.position.Positions.Kind;
@@ -38,7 +38,9 @@ class PositionChoiceTest {
 
     @Test
     void a_first_load_may_be_read_but_is_no_step() {
-        shop.announcer.announce(Map.of(first("orders"), 5L), true, null, topic -> true).ifPresent(shop::write);
+        shop.announcer
+                .announce(Map.of(first("orders"), 5L), true, null, topic -> true)
+                .ifPresent(shop::write);
 
         assertThat(sink.kindOf("orders")).isEqualTo(Kind.LOADING);
         assertThat(totals.choice.loaded(Set.of("orders"))).isEqualTo(Map.of(first("orders"), 5L));
@@ -133,7 +135,8 @@ class PositionChoiceTest {
 
     /** Returns the end up to which a sink reads a topic, after the workers have looked it up in place of its writer. */
     private long standIn(Writer writer, String topic, long end) {
-        Announcer.whileResting(log.image, writer.name, Map.of(first(topic), end)).ifPresent(writer::write);
+        Announcer.whileResting(log.image, writer.name, Map.of(first(topic), end))
+                .ifPresent(writer::write);
         return newest(topic).get(0);
     }
 

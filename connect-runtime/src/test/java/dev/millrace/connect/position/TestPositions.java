@@ -51,7 +51,9 @@ final class TestPositions implements PositionImage.Deployed {
         /** Adds a record to each of the topics. */
         void commit(String... topics) {
             Stream.of(topics).forEach(topic -> ends.merge(first(topic), 1L, Long::sum));
-            announcer.announce(ends, false, null, topic -> !loading.contains(topic)).ifPresent(this::write);
+            announcer
+                    .announce(ends, false, null, topic -> !loading.contains(topic))
+                    .ifPresent(this::write);
         }
 
         /** Ends a step, after which the job's topic has as many records as its inputs together. */
@@ -60,7 +62,9 @@ final class TestPositions implements PositionImage.Deployed {
             ends.put(
                     first(name),
                     step.ends().values().stream().mapToLong(end -> end).sum());
-            announcer.announce(ends, false, choice.lineageOf(step), topic -> true).ifPresent(this::write);
+            announcer
+                    .announce(ends, false, choice.lineageOf(step), topic -> true)
+                    .ifPresent(this::write);
         }
 
         void step(String... inputs) {

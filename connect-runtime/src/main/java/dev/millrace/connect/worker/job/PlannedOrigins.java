@@ -43,7 +43,9 @@ public final class PlannedOrigins implements JobOrigins {
         }
 
         Set<String> ownAmong(Set<String> read) {
-            return read.stream().filter(topic -> ClaimRules.covers(topics, topic)).collect(Collectors.toSet());
+            return read.stream()
+                    .filter(topic -> ClaimRules.covers(topics, topic))
+                    .collect(Collectors.toSet());
         }
     }
 

@@ -73,7 +73,9 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     /** Also returns true while the writer's claim lacks one of the topics. */
     public boolean awaitsClaimOf(String writer, Set<String> topics) {
         ConnectorPlan plan = storage.plan().image().connector(writer);
-        return plan != null && plan.target() != TargetState.STOPPED && locked(() -> store.image.lacksClaim(writer, topics));
+        return plan != null
+                && plan.target() != TargetState.STOPPED
+                && locked(() -> store.image.lacksClaim(writer, topics));
     }
 
     @Override
@@ -143,8 +145,10 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     }
 
     @Override
-    public synchronized void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled) {
-        locked(() -> announcer.announce(written, isLoading, null, isFilled)).ifPresent(record -> store.write(connector, record));
+    public synchronized void announce(
+            Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled) {
+        locked(() -> announcer.announce(written, isLoading, null, isFilled))
+                .ifPresent(record -> store.write(connector, record));
     }
 
     @Override

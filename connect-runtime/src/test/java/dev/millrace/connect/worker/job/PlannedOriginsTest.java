@@ -44,7 +44,8 @@ class PlannedOriginsTest {
 
     @Test
     void it_waits_for_the_claim_of_a_table_that_is_added_to_a_mirror() {
-        var mirror = new PlannedOrigins.Writer(true, List.of("shop.*"), Map::of, read -> read.contains("shop.added"), () -> false);
+        var mirror = new PlannedOrigins.Writer(
+                true, List.of("shop.*"), Map::of, read -> read.contains("shop.added"), () -> false);
 
         assertThat(search(mirror, job("shop.a,shop.added", "in", false))).isNull();
         assertThat(search(mirror, job("shop.a", "in", false))).containsOnly("shop.a");

@@ -296,7 +296,9 @@ class StepWriterTest {
             assumeSavepoints();
             String[] words = typeAndValue.split(" ", -1);
             boolean isText = words[0].equals("text");
-            assumeTrue(!isText || kind == TestDatabase.POSTGRESQL || kind == TestDatabase.SQLITE, "no index on an expression");
+            assumeTrue(
+                    !isText || kind == TestDatabase.POSTGRESQL || kind == TestDatabase.SQLITE,
+                    "no index on an expression");
             start(Long.MAX_VALUE, """
                     create table t (id int primary key, v %s not null);
                     create unique index t_v on t (%s);

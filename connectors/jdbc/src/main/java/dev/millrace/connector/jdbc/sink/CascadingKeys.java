@@ -52,10 +52,13 @@ record CascadingKeys(Database database, List<ForeignKey> keys) {
         Dialect dialect = database.dialect();
         List<String> columns = delete.target().identity();
         Key deleted = delete.valuesOf(columns);
-        return deleted != null && keys.stream().anyMatch(key -> hasChild(
-                key,
-                " WHERE (" + dialect.list(key.childColumns()) + ") IN (" + dialect.select(key.parent(), key.parentColumns(), columns) + ")",
-                deleted));
+        return deleted != null
+                && keys.stream()
+                        .anyMatch(key -> hasChild(
+                                key,
+                                " WHERE (" + dialect.list(key.childColumns()) + ") IN ("
+                                        + dialect.select(key.parent(), key.parentColumns(), columns) + ")",
+                                deleted));
     }
 
     private boolean refersTo(ForeignKey key, SinkRow row) {

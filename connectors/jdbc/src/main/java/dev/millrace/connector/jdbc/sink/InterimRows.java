@@ -69,7 +69,9 @@ final class InterimRows {
             return List.of(row.clearing(List.of()).as(SinkRow.Action.DELETE));
         }
         List<SinkRow> updates = new ArrayList<>();
-        Collection<TableColumn> columns = inAnyColumn ? table.columns().values() : uniqueColumns.computeIfAbsent(table.name(), name -> uniqueColumnsOf(table));
+        Collection<TableColumn> columns = inAnyColumn
+                ? table.columns().values()
+                : uniqueColumns.computeIfAbsent(table.name(), name -> uniqueColumnsOf(table));
         for (TableColumn column : columns) {
             Object value = column.nullable() && !column.primaryKey() ? null : unusedValue(column);
             if (mayChange(row, column) && (value != null || column.nullable())) {
@@ -125,7 +127,8 @@ final class InterimRows {
             case DECIMAL ->
                 type.size() == 0
                         ? BigDecimal.valueOf(Long.MAX_VALUE - number)
-                        : new BigDecimal(BigInteger.TEN.pow(type.size()).subtract(BigInteger.valueOf(number)), type.scale());
+                        : new BigDecimal(
+                                BigInteger.TEN.pow(type.size()).subtract(BigInteger.valueOf(number)), type.scale());
             case DATE -> FAR_DATE.plusDays(number);
             case TIMESTAMP -> moment;
             case TIMESTAMP_WITH_ZONE -> moment.atOffset(ZoneOffset.UTC);

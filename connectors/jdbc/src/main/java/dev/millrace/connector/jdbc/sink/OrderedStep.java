@@ -212,7 +212,8 @@ final class OrderedStep {
         TableName table = row.target().table();
         return before.hasRefusedUpserts
                 && isKeyedDelete(row)
-                && CascadingKeys.to(table, parts.database(), parts.net().keysOf(table)).reachRowsFrom(row);
+                && CascadingKeys.to(table, parts.database(), parts.net().keysOf(table))
+                        .reachRowsFrom(row);
     }
 
     /** Returns the rows that count, by rank and table. Records with different keys may be of one row, whose last upsert decides. */
