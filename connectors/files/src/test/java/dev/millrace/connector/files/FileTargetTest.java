@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Decimal;
@@ -231,6 +232,59 @@ class FileTargetTest {
 
         assertThat(Worker.files(folder)).containsExactly("rows.out");
         assertThat(folder.resolve("rows.out")).content().hasLineCount(2).endsWith("2\n");
+    }
+
+    @Test
+    void the_file_of_a_table_stays_until_its_successor_is_complete() throws IOException {
+        settings.put("table.topics", "rows");
+        write(numbers(3));
+        var worker = new Worker(settings);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            rewind();
+            worker.completed = Set.of();
+            SinkTask stopped = worker.start(format.sink.get(), folder);
+            stopped.put(numbers(1));
+            stopped.stop();
+            assertThat(folder.resolve("rows.out")).content().hasLineCount(4);
+        }
+
+        SinkTask task = worker.start(format.sink.get(), folder);
+        task.put(numbers(2));
+        worker.completed = Set.of("rows");
+        task.put(List.of());
+        assertThat(folder.resolve("rows.out")).content().hasLineCount(3);
+        task.stop();
+        assertThat(repair(numbers(2))).isEmpty();
+
+        rewind();
+        task = worker.start(format.sink.get(), folder);
+        task.put(List.of());
+        task.stop();
+        assertThat(Worker.files(folder)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"table.topics,other,rows.out", "file.name.template,{{topic}}{{suffix}}.new,rows.new"})
+    void a_retired_file_gives_way_to_events_or_to_another_name(String setting, String value, String file)
+            throws IOException {
+        settings.put("table.topics", "rows");
+        write(numbers(3));
+        rewind();
+        settings.put(setting, value);
+        write(numbers(1));
+
+        assertThat(Worker.files(folder)).containsExactly(file);
+        assertThat(folder.resolve(file)).content().hasLineCount(2);
+    }
+
+    /** Does the part of a recomputation. */
+    private void rewind() {
+        Map<String, String> all = new Worker(settings).settings("output.path", folder);
+        try (SinkTarget target = ((VerifiableSink) format.sink.get()).openTarget(all)) {
+            target.drop(target.table(numbers(1).get(0)));
+            format.sink.get().alterOffsets(all, Map.of(Worker.ROWS, 0L));
+            assertThat(target.isReplacing("rows")).isTrue();
+        }
     }
 
     /** Also resets the offsets, as for a topic that stays. */

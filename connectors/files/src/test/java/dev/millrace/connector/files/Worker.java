@@ -3,6 +3,7 @@ package dev.millrace.connector.files;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.TableSinkContext;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +41,10 @@ final class Worker implements OffsetStorageReader {
 
     final List<String> refusals = new ArrayList<>();
     final Map<Object, Object> rewinds = new HashMap<>();
+
+    /** The topics that the next batch completes; null for a worker of Kafka Connect. */
+    Set<String> completed;
+
     int taskIndex;
     int taskCount = 1;
     private final Map<Map<String, ?>, Map<String, Object>> offsets = new HashMap<>();
@@ -163,11 +169,15 @@ final class Worker implements OffsetStorageReader {
             refusals.add(cause.getMessage());
             return CompletableFuture.completedFuture(null);
         };
+        Class<?>[] types = completed == null ? new Class<?>[] {type} : new Class<?>[] {type, TableSinkContext.class};
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {
+                type.getClassLoader(), types, (proxy, method, arguments) -> switch (method.getName()) {
                     case "offsetStorageReader" -> this;
                     case "errantRecordReporter" -> reporter;
                     case "offset" -> rewinds.put(arguments[0], arguments[1]);
+                    case "topicIdsOf" -> Map.of();
+                    case "replace" -> true;
+                    case "completed" -> completed;
                     default -> null;
                 }));
     }

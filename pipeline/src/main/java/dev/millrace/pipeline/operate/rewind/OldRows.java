@@ -89,7 +89,7 @@ public final class OldRows implements AutoCloseable {
      * @throws PipelineException when rows would stay that the next ones don't replace
      */
     void check(String topic, @Nullable Collection<String> staying) {
-        if (target.isReplacing(topic)) {
+        if (target.hasRetiredAll(topic)) {
             return;
         }
         SinkRecord sample = sample(topic);
@@ -154,13 +154,13 @@ public final class OldRows implements AutoCloseable {
         Map<String, String> config = worker.config(name);
         Map<TopicPartition, Long> committed = worker.worker().cluster().committed(Clients.sinkGroup(name, config));
         for (String topic : topics) {
-            // The sink has written no record of a topic whose predecessor's rows are still retired.
-            if (!target.isReplacing(topic)) {
+            if (!target.hasRetiredAll(topic)) {
                 remove(topic, committed, progress);
             }
         }
         if (target.ownsTables()) {
             tables.keySet().forEach(target::drop);
+            topics.stream().filter(topic -> !target.isReplacing(topic)).forEach(this::warnOfGap);
         }
         keyless.stream()
                 .filter(target::hasUnretiredRows)
@@ -178,9 +178,6 @@ public final class OldRows implements AutoCloseable {
         }
         Retirement list = target.retire(topic);
         retirement = list;
-        if (list == null) {
-            warnings.add(name + " can't replace its rows at once, so its target lacks them until it has caught up");
-        }
         for (TopicPartition partition : reader.partitions(topic)) {
             remove(partition, committed.getOrDefault(partition, 0L), progress);
         }
@@ -244,13 +241,21 @@ public final class OldRows implements AutoCloseable {
             if (retirement != null) {
                 retirement.add(row);
             } else {
-                repair = repair == null ? target.repair() : repair;
+                if (repair == null) {
+                    warnOfGap(record.originalTopic());
+                    repair = target.repair();
+                }
                 repair.remove(row);
             }
             if (row.effect() == TargetRow.Effect.ADDS) {
                 keyless.add(row.layout().table());
             }
         }
+    }
+
+    private void warnOfGap(String topic) {
+        warnings.add(name + " can't keep the old rows of " + topic
+                + " meanwhile, so its target lacks rows until it has caught up");
     }
 
     private boolean mayGo(TargetRow row) {

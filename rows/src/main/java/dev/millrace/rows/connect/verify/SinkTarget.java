@@ -67,7 +67,7 @@ public interface SinkTarget extends AutoCloseable {
         return false;
     }
 
-    /** Deletes a table that it {@linkplain #ownsTables owns}. The sink's tasks are stopped, and will begin their topics again. */
+    /** Deletes a table that it {@linkplain #ownsTables owns}, now or {@linkplain #isReplacing later}. The sink's tasks are stopped, and will begin their topics again. */
     default void drop(String table) {
         throw new UnsupportedOperationException(table + " may have other rows");
     }
@@ -105,6 +105,11 @@ public interface SinkTarget extends AutoCloseable {
 
     /** Returns whether a topic has retired rows that the sink has not replaced yet. */
     default boolean isReplacing(String topic) {
+        return false;
+    }
+
+    /** Returns whether all rows that the sink has written for a topic are retired, since it replaces them in one transaction. */
+    default boolean hasRetiredAll(String topic) {
         return false;
     }
 

@@ -186,6 +186,11 @@ public final class JdbcTarget implements SinkTarget {
     }
 
     @Override
+    public boolean hasRetiredAll(String topic) {
+        return isReplacing(topic);
+    }
+
+    @Override
     public boolean hasUnretiredRows(String table) {
         Target target = call(Connected::rows).target(table);
         return target != null

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink;
 
+import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.TableSink;
@@ -99,7 +100,7 @@ public abstract class FileSinkConnector extends SinkConnector implements TableSi
             for (TopicPartition partition : ManifestFile.list(config)) {
                 boolean replaces = config.replacesFiles() || config.isTable(partition.topic());
                 leavesFiles |= !new ManifestFile(config, partition, partition.topic())
-                        .markPurged()
+                        .endTopic(Manifest::purged)
                         .lastingFiles(replaces)
                         .isEmpty();
             }

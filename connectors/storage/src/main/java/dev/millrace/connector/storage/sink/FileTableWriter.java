@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -34,6 +36,7 @@ final class FileTableWriter implements TableWriter {
     private static final long PROBE_INTERVAL_MS = 5_000;
 
     private final SinkTaskContext context;
+    private final TableSinkContext worker;
     private final TaskParts parts;
     private final LongSupplier clockMs;
     private final Map<TopicPartition, PartitionOutput> partitions = new HashMap<>();
@@ -42,6 +45,7 @@ final class FileTableWriter implements TableWriter {
     /** @throws ConnectException in one line, when the folder can't be used */
     FileTableWriter(SinkFormat format, SinkTaskContext context, LongSupplier clockMs) {
         this.context = context;
+        this.worker = TableSinkContext.of(context);
         this.clockMs = clockMs;
         SinkConfig config = format.config();
         probedMs = clockMs.getAsLong();
@@ -64,7 +68,7 @@ final class FileTableWriter implements TableWriter {
     @Override
     public Map<TopicPartition, Long> prepare(Collection<TopicPartition> assigned) {
 
-        Map<String, String> topicIds = TableSinkContext.of(context).topicIdsOf(assigned);
+        Map<String, String> topicIds = worker.topicIdsOf(assigned);
         Map<TopicPartition, Long> stored = new HashMap<>();
         Set<TopicPartition> withoutManifest = new HashSet<>();
         for (TopicPartition partition : assigned) {
@@ -95,7 +99,7 @@ final class FileTableWriter implements TableWriter {
         SinkConfig config = parts.format().config();
         if (!withoutManifest.isEmpty()
                 && config.replacesFiles()
-                && !TableSinkContext.of(context).begun(withoutManifest).isEmpty()) {
+                && !worker.begun(withoutManifest).isEmpty()) {
             Code.INCOMPLETE_TARGET.warn(
                     "{} lacks the files of an earlier run, and their rows are not written again; to write all rows, {start-again}",
                     config.output().folder());
@@ -108,6 +112,7 @@ final class FileTableWriter implements TableWriter {
         MemoryLimit memory = parts.memory();
         try {
             if (partitions.values().stream().anyMatch(TableFile.class::isInstance)) {
+                replaceTables();
                 for (SinkRecord record : records) {
                     files(record).preview(record);
                 }
@@ -139,6 +144,23 @@ final class FileTableWriter implements TableWriter {
                 context.offset(partition, 0);
             }
         });
+    }
+
+    /** Asks the worker to tell when the successors of retired files are complete. If it can't, these files go at once. */
+    private void replaceTables() throws IOException {
+        List<TableFile> retired = new ArrayList<>();
+        for (PartitionOutput files : partitions.values()) {
+            if (files instanceof TableFile table && table.isReplacing()) {
+                retired.add(table);
+            }
+        }
+        boolean isAwaited = worker.replace(
+                retired.stream().map(table -> table.partition.topic()).collect(Collectors.toSet()));
+        for (TableFile table : retired) {
+            if (!isAwaited || worker.completed().contains(table.partition.topic())) {
+                table.complete();
+            }
+        }
     }
 
     /** Open files gather their rows without the store, so its outage would show only when they are finished. */
@@ -178,7 +200,11 @@ final class FileTableWriter implements TableWriter {
     public void finish() {
         try {
             for (PartitionOutput files : partitions.values()) {
-                files.finishOpen();
+                if (files instanceof TableFile table && table.hasOpenRecords()) {
+                    table.complete();
+                } else {
+                    files.finishOpen();
+                }
             }
         } catch (IOException e) {
             throw report(e);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
@@ -94,7 +95,7 @@ final class ManifestFile {
     /**
      * Takes the partition over, and publishes the files of the last manifest. A topic that was created again is written from its beginning.
      *
-     * @param replaces whether the replaceable files of the earlier topic are deleted then
+     * @param replaces whether the replaceable files of the earlier topic are deleted then. That of a table is retired instead.
      */
     Manifest claim(String owner, @Nullable String topicId, boolean replaces) throws IOException {
         return store.locked(() -> {
@@ -103,19 +104,23 @@ final class ManifestFile {
             if (last.isPurged()) {
                 requireGone(last.lastingFiles(replaces));
             }
-            if (last.isOfOtherTopic(topicId)) {
-                store.write(last.ownedBy(
-                        owner, last.topicId())); // Stores that they are published, so that none counts as lost.
-                output.forEach(
-                        replaces ? last.replaceable() : List.of(),
-                        file -> output.folder().resolve(file).deleteIfExists());
+            boolean isRenewed = last.isOfOtherTopic(topicId);
+            if (isRenewed && !isTable) {
+                store.write(last.ownedBy(owner)); // Stores that they are published, so that none counts as lost.
+                delete(replaces || last.isRetired() ? last.replaceable() : List.of());
                 last = Manifest.EMPTY;
             }
-            Manifest mine = withoutDeleted(last).ownedBy(owner, topicId);
+            Manifest mine = isRenewed && isTable
+                    ? last.retired().ownedBy(owner)
+                    : withoutDeleted(last).ownedBy(owner, topicId);
             store.write(mine);
             store.tidy();
             return mine;
         });
+    }
+
+    private void delete(List<String> files) throws IOException {
+        output.forEach(files, file -> output.folder().resolve(file).deleteIfExists());
     }
 
     /** The source may have lost the rows of these files, or may send them again. Only the user knows. */
@@ -134,7 +139,7 @@ final class ManifestFile {
         return store.locked(() -> {
             Manifest last = read();
             store.publish(last);
-            Manifest mine = last.ownedBy(UUID.randomUUID().toString(), last.topicId());
+            Manifest mine = last.ownedBy(UUID.randomUUID().toString());
             store.write(mine);
             store.tidy();
             return mine;
@@ -190,6 +195,11 @@ final class ManifestFile {
                     }
                     store.requireStaged(move);
                 });
+                if (last.isRetired()) {
+                    delete(last.replaceable().stream()
+                            .filter(file -> !next.replaceable().contains(file))
+                            .toList());
+                }
                 store.write(next);
             }
             store.publish(next);
@@ -198,12 +208,12 @@ final class ManifestFile {
         });
     }
 
-    /** Makes the next claim take its topic for a new one. */
-    Manifest markPurged() throws IOException {
+    /** Stores a purged or retired manifest, so that the next claim takes its topic for a new one. Returns the last manifest. */
+    Manifest endTopic(UnaryOperator<Manifest> ending) throws IOException {
         return store.locked(() -> {
             Manifest last = read();
             store.publish(last);
-            store.write(last.purged());
+            store.write(ending.apply(last));
             return last;
         });
     }
@@ -212,7 +222,7 @@ final class ManifestFile {
     void reset(long offset) throws IOException {
         store.locked(() -> {
             Manifest last = read();
-            if (last.isPurged() && offset == 0) {
+            if ((last.isPurged() || last.isRetired()) && offset == 0) {
                 return last; // The next claim begins there, and needs the names.
             }
             try {
@@ -239,7 +249,10 @@ final class ManifestFile {
 
     /** @throws ConnectException when the file exists, unless it is a table that gets a new version */
     void requireOwn(String target, Manifest last) throws IOException {
-        if (!isTable || last.moves().stream().noneMatch(move -> move.target().equals(target))) {
+        boolean isOwn = last.isRetired()
+                ? last.replaceable().contains(target)
+                : last.moves().stream().anyMatch(move -> move.target().equals(target));
+        if (!isTable || !isOwn) {
             requireFree(target);
         }
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one file with the last row of each key in a topic partition. Each start reads the partition from its beginning, and
- * each new version of the file replaces the one before in one step.
+ * each new version of the file replaces the one before in one step. The file of an earlier topic stays until this one is {@linkplain #complete complete}.
  */
 final class TableFile extends PartitionOutput {
 
@@ -176,6 +176,27 @@ final class TableFile extends PartitionOutput {
         if (finishing != null) {
             publish(finishing);
         }
+        if (!manifest.isRetired()) {
+            publishRows();
+        }
+    }
+
+    /** Returns whether the file is still that of an earlier topic. */
+    boolean isReplacing() throws IOException {
+        claim();
+        return manifest.isRetired();
+    }
+
+    /** Replaces the file of an earlier topic by the rows so far. Without any record, no file is left. */
+    void complete() throws IOException {
+        finishOpen();
+        if (manifest.isRetired() && target == null) {
+            publish(Manifest.EMPTY.ownedBy(task.owner(), topicId));
+        }
+        publishRows();
+    }
+
+    private void publishRows() throws IOException {
         if (hasOpenRecords && target != null) {
             Long timestamp = isOfEarlierRelease() ? null : lastTimestamp;
             publish(new Manifest(

@@ -9,6 +9,7 @@ import dev.millrace.connector.support.BadRowException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,35 @@ public final class WrittenFiles {
     /** Begins another version of a file. The sink's tasks must be stopped. */
     public FileVersion replace(String name, FileLayout layout) throws IOException {
         return new FileVersion(config, Objects.requireNonNull(files.get(name)), name, layout);
+    }
+
+    /** Deletes the files, except those of tables, which stay until their successors are complete. The sink's tasks must be stopped. */
+    public void retire() throws IOException {
+        Map<TopicPartition, Manifest> tables = new HashMap<>(manifests);
+        tables.entrySet()
+                .removeIf(each -> !config.isTable(each.getKey().topic())
+                        || each.getValue().equals(Manifest.EMPTY));
+        for (String name : names()) {
+            if (!tables.getOrDefault(files.get(name), Manifest.EMPTY)
+                    .replaceable()
+                    .contains(name)) {
+                delete(name);
+            }
+        }
+        for (TopicPartition partition : tables.keySet()) {
+            new ManifestFile(config, partition).endTopic(Manifest::retired);
+        }
+    }
+
+    /** Returns whether a file of a topic still waits for its successor. */
+    public static boolean areRetired(SinkConfig config, String topic) throws IOException {
+        for (TopicPartition listed : ManifestFile.list(config)) {
+            if (listed.topic().equals(PathSegment.of(topic))
+                    && new ManifestFile(config, listed, listed.topic()).read().isRetired()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Deletes a file, and its name in the manifest. The sink's tasks must be stopped. */

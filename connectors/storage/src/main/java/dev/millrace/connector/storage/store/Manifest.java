@@ -56,6 +56,17 @@ public record Manifest(
     /** Stands for the id of a topic. */
     private static final String PURGED = "purged";
 
+    /** Stands for the id of a table's topic that is not complete yet. The replaceable file is that of its predecessor. */
+    private static final String RETIRED = "retired";
+
+    public Manifest retired() {
+        return new Manifest("", RETIRED, 0, null, List.of(), replaceable, FileNames.from(0));
+    }
+
+    public boolean isRetired() {
+        return RETIRED.equals(topicId);
+    }
+
     public Manifest purged() {
         return ownedBy("", PURGED);
     }
@@ -73,6 +84,10 @@ public record Manifest(
     public List<String> lastingFiles(boolean replaces) {
         Set<String> replaced = replaces ? Set.copyOf(replaceable) : Set.of();
         return files().stream().filter(file -> !replaced.contains(file)).toList();
+    }
+
+    public Manifest ownedBy(String task) {
+        return ownedBy(task, topicId);
     }
 
     public Manifest ownedBy(String task, @Nullable String id) {
@@ -130,7 +145,7 @@ public record Manifest(
 
     /** Returns whether the topic was deleted and created again since. */
     public boolean isOfOtherTopic(@Nullable String id) {
-        return isPurged() || (topicId != null && id != null && !topicId.equals(id));
+        return isPurged() || isRetired() || (topicId != null && id != null && !topicId.equals(id));
     }
 
     /** Returns the offset to read from: that of the last written record, if it can be recognised. */

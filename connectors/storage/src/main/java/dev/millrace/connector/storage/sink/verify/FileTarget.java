@@ -131,12 +131,18 @@ public final class FileTarget implements SinkTarget {
     @Override
     public void drop(String table) {
         try {
-            WrittenFiles files = rowsOf(table).files();
-            for (String name : files.names()) {
-                files.delete(name);
-            }
+            rowsOf(table).files().retire();
         } catch (IOException e) {
             throw config.output().explain(e);
+        }
+    }
+
+    @Override
+    public boolean isReplacing(String topic) {
+        try {
+            return WrittenFiles.areRetired(config, topic);
+        } catch (IOException e) {
+            throw unread(e);
         }
     }
 
