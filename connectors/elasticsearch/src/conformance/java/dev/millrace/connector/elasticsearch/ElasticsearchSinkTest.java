@@ -11,15 +11,22 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
+import dev.millrace.rows.connect.verify.Retirement;
+import dev.millrace.rows.connect.verify.SinkTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the sink on a real node. */
 @Tag("long")
@@ -188,6 +195,68 @@ class ElasticsearchSinkTest {
             assertThat(target.numbers()).isEqualTo(Map.of("a", 7L, "b", 6L));
             assertThat(worker.reasons).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key.required", "key.ignore"})
+    void old_documents_are_overwritten_and_the_others_go_once_the_topic_is_complete(String mode) throws IOException {
+        Map<String, String> settings = Map.of(
+                "name",
+                index,
+                "connection.url",
+                url,
+                "index.name.format",
+                index,
+                "read.timeout.ms",
+                "60000",
+                mode,
+                "true");
+        try (var target = new TestIndex(index, 2, "")) {
+            target.put(Map.of("mine", "{\"n\":-1}"));
+            List<SinkRecord> first = IntStream.range(0, 5_001)
+                    .mapToObj(n -> record(n, "k" + n, Map.of("n", n)))
+                    .toList();
+            writeTopic(settings, first, false);
+            retire(settings, first);
+            List<SinkRecord> unfinished =
+                    List.of(record(0, "k0", Map.of("n", 7_000)), record(9_000, "new", Map.of("n", 7_001)));
+            assertThat(writeTopic(settings, unfinished, false)).containsExactly("orders");
+            assertThat(target.numbers().values())
+                    .hasSize(5_003)
+                    .contains(7_000L, 1L)
+                    .doesNotContain(0L);
+
+            retire(settings, unfinished);
+            writeTopic(settings, List.of(record(0, "k0", Map.of("n", 8_000))), true);
+            assertThat(target.numbers().values()).containsExactlyInAnyOrder(-1L, 8_000L);
+            assertThat(writeTopic(settings, List.of(), false)).isEmpty();
+        }
+    }
+
+    private static void retire(Map<String, String> settings, List<SinkRecord> records) {
+        try (SinkTarget target = new ElasticsearchSinkConnector().openTarget(settings)) {
+            Retirement list = target.retire("orders");
+            records.forEach(record -> list.add(target.expect(record)));
+            list.finish();
+            assertThat(target.isReplacing("orders")).isTrue();
+        }
+    }
+
+    /** Returns the topics that the task is replacing. */
+    private Set<String> writeTopic(Map<String, String> settings, List<SinkRecord> records, boolean completes) {
+        var own = new Worker.Own();
+        ElasticsearchSinkTask task = own.start(
+                url,
+                settings.entrySet().stream()
+                        .flatMap(setting -> Stream.of(setting.getKey(), setting.getValue()))
+                        .toArray(String[]::new));
+        task.put(records);
+        Worker.awaitCommitted(task, 10_000);
+        own.completed = completes ? own.replaced : Set.of();
+        task.put(List.of());
+        task.flush(Map.of());
+        task.stop();
+        return own.replaced;
     }
 
     private void purge() {

@@ -2,6 +2,7 @@ package dev.millrace.connector.elasticsearch;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.rows.contract.TableSinkContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +19,27 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** The worker of a sink task: passes records to it, and keeps those that it reports as failed. */
-public final class Worker implements SinkTaskContext {
+public class Worker implements SinkTaskContext {
+    /** Millrace's worker, which tells when a replaced topic is complete. */
+    static final class Own extends Worker implements TableSinkContext {
+        Set<String> replaced = Set.of();
+        Set<String> completed = Set.of();
+
+        Own() {
+            super(false);
+        }
+
+        @Override
+        public boolean replace(Set<String> topics) {
+            replaced = topics;
+            return true;
+        }
+
+        @Override
+        public Set<String> completed() {
+            return completed;
+        }
+    }
 
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 

@@ -105,15 +105,16 @@ public final class BulkWriter implements AutoCloseable {
         }
     }
 
-    /** Waits until all documents are written, the time is up, or a document has failed the task. */
-    public void awaitWritten(long timeoutMs) throws InterruptedException {
+    /** Waits until all documents are written, the time is up, or a document has failed the task. Returns true for the first. */
+    public boolean awaitWritten(long timeoutMs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (failure.get() == null && System.nanoTime() - deadlineNs < 0) {
             if (room.tryAcquire(roomBytes, 50, TimeUnit.MILLISECONDS)) {
                 room.release(roomBytes);
-                return;
+                return failure.get() == null;
             }
         }
+        return false;
     }
 
     /** Stops all lanes. Documents that are not written yet are delivered again by the next task. */

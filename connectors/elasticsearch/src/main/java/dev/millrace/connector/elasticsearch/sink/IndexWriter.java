@@ -32,6 +32,7 @@ public final class IndexWriter implements TableWriter {
     private final Refusals invalid;
     private final BulkWriter writer;
     private final DeliveredOffsets offsets;
+    private final Replacement replacement;
 
     /** Starts the senders. The cluster may be unavailable: requests are repeated until it answers. */
     public IndexWriter(ElasticsearchSinkConfig config, SinkTaskContext context, Contact contact) {
@@ -45,11 +46,13 @@ public final class IndexWriter implements TableWriter {
         writer = new BulkWriter(
                 config, finished -> new BulkSender(requests, indexes, config, malformed, contact, finished));
         offsets = new DeliveredOffsets(config, malformed, warnings);
+        replacement = new Replacement(new RetiredDocuments(rest, config), context, this::awaitWritten);
     }
 
     /** An index stores no offsets, and is created with its first record. */
     @Override
     public Map<TopicPartition, Long> prepare(Collection<TopicPartition> assigned) {
+        replacement.onAssigned();
         return Map.of();
     }
 
@@ -57,6 +60,7 @@ public final class IndexWriter implements TableWriter {
     @Override
     public void write(Collection<SinkRecord> records) {
         writer.throwIfFailed();
+        replacement.advance();
         for (SinkRecord record : records) {
             Change change = change(record);
             if (change != null) {
@@ -82,6 +86,7 @@ public final class IndexWriter implements TableWriter {
         awaitWritten();
         writer.throwIfFailed();
         offsets.judgeConflicts(writer.unhinderedMs());
+        replacement.finish();
     }
 
     @Override
@@ -104,11 +109,12 @@ public final class IndexWriter implements TableWriter {
         rest.closeOrWarn();
     }
 
-    private void awaitWritten() {
+    private boolean awaitWritten() {
         try {
-            writer.awaitWritten(CLOSE_MS);
+            return writer.awaitWritten(CLOSE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 }

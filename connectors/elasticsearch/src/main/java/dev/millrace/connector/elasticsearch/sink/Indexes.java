@@ -80,6 +80,11 @@ public final class Indexes {
         return VersionBase.ofIndex(index.mapping().meta());
     }
 
+    /** Returns 0 for a missing index, and does not create it. */
+    long versionBase(String name) throws IOException {
+        return VersionBase.ofIndex(known(name, false).mapping().meta());
+    }
+
     /** Returns whether a name stands for one index, alias or data stream. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();

@@ -55,7 +55,8 @@ public final class VersionBase {
         }
     }
 
-    private static void raise(Rest rest, String name) throws IOException {
+    /** Raises the base of each index behind a name, if there is one. */
+    static void raise(Rest rest, String name) throws IOException {
         Rest.Answer found = rest.send("GET", Rest.path(name, "_mapping"), Map.of("ignore_unavailable", "true"), null);
         for (Map.Entry<String, JsonNode> index : found.json().properties()) {
             ObjectNode meta = index.getValue().withObject("/mappings/_meta");

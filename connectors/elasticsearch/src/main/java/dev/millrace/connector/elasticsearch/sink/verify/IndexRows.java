@@ -35,6 +35,9 @@ final class IndexRows {
     /** The fields that upserts write. The others may belong to another writer. */
     private final Set<String> upserted = new HashSet<>();
 
+    /** The number of documents without an id of their own that have been retired. */
+    long retired;
+
     private KeyedCells byValues;
     private boolean hasIds;
     private boolean hasOthers;

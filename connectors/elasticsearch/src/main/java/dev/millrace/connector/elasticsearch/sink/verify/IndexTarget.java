@@ -4,11 +4,13 @@ import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Indexes;
+import dev.millrace.connector.elasticsearch.sink.RetiredDocuments;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.verify.Retirement;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -30,6 +33,7 @@ public final class IndexTarget implements SinkTarget {
     private final Rest rest;
     private final ChangeMaker maker;
     private final Indexes indexes;
+    private final RetiredDocuments retired;
     private final Map<String, IndexRows> byIndex = new TreeMap<>();
 
     public IndexTarget(ElasticsearchSinkConfig config) {
@@ -37,6 +41,7 @@ public final class IndexTarget implements SinkTarget {
         this.rest = new Rest(config.connection());
         this.maker = new ChangeMaker(config.documentRules());
         this.indexes = new Indexes(rest, config, repeatedWarning -> {});
+        this.retired = new RetiredDocuments(rest, config);
     }
 
     /** A cluster has many names and nodes, so only the names of indexes count. */
@@ -117,6 +122,34 @@ public final class IndexTarget implements SinkTarget {
                 : Stream.empty();
         return Stream.concat(unnamed, byIndex.values().stream().flatMap(rows -> rows.omissions().stream()))
                 .toList();
+    }
+
+    /** Only versions tell an overwritten document from an old one. */
+    @Override
+    public @Nullable Retirement retire(String topic) {
+        try {
+            return config.documentRules().versionsAreOffsets() && retired.createIndex()
+                    ? new IndexRetirement(this, rest, retired.begin(topic))
+                    : null;
+        } catch (IOException e) {
+            throw failure("list the old documents", e);
+        }
+    }
+
+    @Override
+    public boolean isReplacing(String topic) {
+        try {
+            return retired.topics().contains(topic);
+        } catch (IOException e) {
+            throw failure("read the list of old documents", e);
+        }
+    }
+
+    @Override
+    public boolean hasUnretiredRows(String table) {
+        var count = new AtomicLong();
+        read(table, row -> count.incrementAndGet());
+        return count.get() > rowsOf(table).retired;
     }
 
     @Override
