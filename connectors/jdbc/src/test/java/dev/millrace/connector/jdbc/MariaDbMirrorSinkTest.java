@@ -1,11 +1,55 @@
 package dev.millrace.connector.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.apache.kafka.connect.errors.RetriableException;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class MariaDbMirrorSinkTest extends MirrorSinkSuite {
 
     MariaDbMirrorSinkTest() {
         super(TestDatabase.MARIADB);
+    }
+
+    @Test
+    void a_swap_gives_way_to_an_open_transaction_and_keeps_the_comments_of_columns() {
+        source("id int primary key, v int", "(1, 5)");
+        write();
+        target("alter table t modify v int comment 'it''s mine'");
+        retire();
+        source("id int primary key, v json", "(1, '[6]')");
+        try (Handle reader = Jdbi.open(copy.sink.get("connection.url"))) {
+            Copy.execute(reader, "begin;\nselect * from t");
+            assertThatThrownBy(this::step).isInstanceOf(RetriableException.class);
+            assertThat(rows("select * from t")).containsExactly("1 5");
+        }
+        write();
+        assertThat(rows("select * from t")).containsExactly("1 [6]");
+        assertThat(rows("show create table t")).singleElement().asString().contains("COMMENT 'it''s mine'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "create trigger needy after insert on t for each row insert into parents values (NEW.`gone`)",
+                "alter table t add foreign key (gone) references parents (id)",
+                "alter table t add foreign key (v) references parents (id)"
+            })
+    void the_old_rows_stay_if_a_trigger_or_foreign_key_refuses_the_change(String attachment) {
+        source("id int primary key, v int, gone int", "(1, 5, 5)");
+        write();
+        target("create table parents (id int primary key);\ninsert into parents values (5);\n" + attachment);
+        retire();
+        source("id int primary key, v int", "(1, 6)");
+        assertThatThrownBy(this::step).hasMessageContaining("t stay");
+        assertThat(rows("select * from t")).containsExactly("1 5 5");
+        assertThat(rows("show tables like '%copy'")).isEmpty();
     }
 }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,12 +59,6 @@ final class MySqlEngine extends Engine {
 
     /** The column for decimals without a scale. Its zeros are no part of their values. */
     private static final String ANY_SCALE = "DECIMAL(65,30)";
-
-    private static final String ATTACHMENTS = """
-            SELECT 1 FROM (SELECT event_object_schema s, event_object_table t FROM information_schema.triggers
-              UNION SELECT constraint_schema, table_name FROM information_schema.referential_constraints
-              UNION SELECT unique_constraint_schema, referenced_table_name FROM information_schema.referential_constraints) a
-            WHERE s = ? AND t = ?""";
 
     private static final int INDEXED_CHARACTERS_MAX = 768;
     private static final int USUAL_CHARACTERS = 255;
@@ -366,7 +359,7 @@ final class MySqlEngine extends Engine {
     }
 
     /** Returns a column's name and definition. MODIFY drops each part of it that it does not repeat. */
-    private String shown(Handle handle, TableName table, String column) {
+    String shown(Handle handle, TableName table, String column) {
         for (String item : show(handle, table).items()) {
             Token first = SqlTokens.of(item, syntax).get(0);
             if (first.name().equals(column) && !KEYS.contains(first.text())) {
@@ -403,55 +396,35 @@ final class MySqlEngine extends Engine {
         }
     }
 
-    /**
-     * Fills an altered copy, which has the table's indexes, and swaps their names at once. Triggers and foreign keys would stay with the old table.
-     * With those, the copy only proves that the change works, which is then made in place while readers wait.
-     */
     @Override
     public void refill(Handle handle, List<Refill> refills) {
-        for (Refill refill : refills) {
-            TableName name = refill.table();
-            TableName copy = TableName.in(name.schema(), refill.shadow().table() + "_copy");
-            String old =
-                    dialect.quote(TableName.in(name.schema(), refill.shadow().table() + "_old"));
-            String table = dialect.quote(name);
-            String cleanUp = "DROP TABLE IF EXISTS " + dialect.quote(copy) + ", " + old;
-            execute(handle, cleanUp);
-            execute(handle, "CREATE TABLE " + dialect.quote(copy) + " LIKE " + table);
-            alterAndFill(handle, refill, copy);
-            if (texts(handle, ATTACHMENTS, name.schema(), name.table()).isEmpty()) {
-                execute(handle, "RENAME TABLE %s TO %s, %s TO %1$s".formatted(table, old, dialect.quote(copy)));
-            } else {
-                execute(handle, "LOCK TABLES " + table + " WRITE, " + dialect.quote(refill.shadow()) + " READ");
-                try {
-                    alterAndFill(handle, refill, name);
-                } finally {
-                    execute(handle, "UNLOCK TABLES");
-                }
-            }
-            execute(handle, cleanUp);
-        }
+        new RenamingRefill(this, handle).run(refills);
     }
 
-    private void alterAndFill(Handle handle, Refill refill, TableName table) {
-        var changes = new StringJoiner(", ", "ALTER TABLE " + dialect.quote(table) + " ", "");
-        refill.keyIndexes().forEach(index -> changes.add("DROP INDEX " + dialect.quote(index)));
-        refill.dropped().forEach(column -> changes.add("DROP COLUMN " + dialect.quote(column)));
-        String place = " FIRST";
-        for (String column : refill.names()) {
-            TableName model = refill.adds(column) || refill.made().contains(column) ? refill.shadow() : table;
-            changes.add((refill.adds(column) ? "ADD " : "MODIFY ") + shown(handle, model, column) + place);
-            place = " AFTER " + dialect.quote(column);
+    /** Returns the definition of a shadow's column, with the comment that the table has for it. */
+    String refilled(Handle handle, Refill refill, String column) {
+        String item = shown(handle, refill.shadow(), column);
+        Map<String, String> clauses = clauses(item, SqlTokens.of(item, syntax));
+        if (refill.adds(column) || clauses.containsKey("COMMENT")) {
+            return item;
         }
-        if (refill.changesKey() && !refill.oldKey().isEmpty()) {
-            changes.add("DROP PRIMARY KEY");
+        String old = shown(handle, refill.table(), column);
+        String comment = joined(clauses(old, SqlTokens.of(old, syntax)), "COMMENT");
+        String check = clauses.getOrDefault("CHECK", ""); // MariaDB wants it last.
+        return String.join(
+                " ", item.substring(0, item.length() - check.length()), comment.replace(MySqlTypes.TRIMMED, ""), check);
+    }
+
+    /** Returns a table's foreign keys, as clauses without their names. */
+    List<String> foreignKeys(Handle handle, TableName table) {
+        List<String> keys = new ArrayList<>();
+        for (String item : show(handle, table).items()) {
+            List<Token> tokens = SqlTokens.of(item, syntax);
+            if (tokens.get(0).is("CONSTRAINT") && tokens.get(2).is("FOREIGN")) {
+                keys.add(item.substring(tokens.get(2).start()));
+            }
         }
-        if (refill.changesKey() && !refill.key().isEmpty()) {
-            changes.add("ADD PRIMARY KEY (" + dialect.list(refill.key()) + ")");
-        }
-        execute(handle, "DELETE FROM " + dialect.quote(table));
-        execute(handle, changes.toString());
-        execute(handle, refill.copy(dialect, table, ""));
+        return keys;
     }
 
     /** ALTER TABLE commits by itself, so the decimals may still have all 30 places. */

@@ -1,0 +1,132 @@
+package dev.millrace.connector.jdbc.mysql;
+
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Refill;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills an altered copy of each table, which has its indexes, and swaps their names at once. Triggers and foreign keys would stay with the old table.
+ * With those, the copy only proves that the change works, which is then made in place while readers wait. That needs the proof, since ALTER TABLE
+ * commits the deletion of the old rows.
+ */
+record RenamingRefill(MySqlEngine engine, Handle handle) {
+    /** New readers queue behind a statement that waits for an open transaction, by default for a day or more. */
+    private static final int LOCK_WAIT_SECONDS = 4;
+
+    private static final String ATTACHMENTS = """
+            SELECT 1 FROM (SELECT event_object_schema s, event_object_table t FROM information_schema.triggers
+              UNION SELECT constraint_schema, table_name FROM information_schema.referential_constraints
+              UNION SELECT unique_constraint_schema, referenced_table_name FROM information_schema.referential_constraints) a
+            WHERE s = ? AND t = ?""";
+
+    private static final String TRIGGERS =
+            "SELECT trigger_name FROM information_schema.triggers WHERE event_object_schema = ? AND event_object_table = ? AND action_statement RLIKE ?";
+
+    private static final String INDEXES =
+            "SELECT index_name FROM information_schema.statistics WHERE table_schema = ? AND table_name = ? AND column_name = ? AND index_name <> 'PRIMARY'";
+
+    void run(List<Refill> refills) {
+        String usualWait = texts("SELECT @@lock_wait_timeout").get(0);
+        execute("SET lock_wait_timeout = " + LOCK_WAIT_SECONDS);
+        try {
+            refills.forEach(this::run);
+        } finally {
+            execute("SET lock_wait_timeout = " + usualWait);
+        }
+    }
+
+    private void run(Refill refill) {
+        TableName name = refill.table();
+        TableName copy = TableName.in(name.schema(), refill.shadow().table() + "_copy");
+        String old = quote(TableName.in(name.schema(), refill.shadow().table() + "_old"));
+        String table = quote(name);
+        String cleanUp = "DROP TABLE IF EXISTS " + quote(copy) + ", " + old;
+        refill.dropped().forEach(column -> requireNoTrigger(name, column));
+        execute(cleanUp);
+        try {
+            execute("CREATE TABLE " + quote(copy) + " LIKE " + table);
+            engine.foreignKeys(handle, name).forEach(key -> execute("ALTER TABLE " + quote(copy) + " ADD " + key));
+            alterAndFill(refill, copy);
+            if (texts(ATTACHMENTS, name.schema(), name.table()).isEmpty()) {
+                execute("RENAME TABLE %s TO %s, %s TO %1$s".formatted(table, old, quote(copy)));
+            } else {
+                execute("LOCK TABLES " + table + " WRITE, " + quote(refill.shadow()) + " READ");
+                try {
+                    alterAndFill(refill, name);
+                } finally {
+                    execute("UNLOCK TABLES");
+                }
+            }
+        } finally {
+            execute(cleanUp);
+        }
+    }
+
+    /** The server would drop the column, and then refuse each row. */
+    private void requireNoTrigger(TableName table, String column) {
+        String use = "(?i)\\b(new|old)[.][`\"]?" + Pattern.quote(column) + "(?![\\w$])";
+        List<String> triggers = texts(TRIGGERS, table.schema(), table.table(), use);
+        if (!triggers.isEmpty()) {
+            throw new ConnectionException(
+                    new SQLException("trigger " + triggers.get(0) + " needs the column " + column, "42S22"));
+        }
+    }
+
+    private void alterAndFill(Refill refill, TableName table) {
+        var changes = new StringJoiner(", ", "ALTER TABLE " + quote(table) + " ", "");
+        lostIndexes(refill).forEach(index -> changes.add("DROP INDEX " + quote(index)));
+        refill.dropped().forEach(column -> changes.add("DROP COLUMN " + quote(column)));
+        String place = " FIRST";
+        for (String column : refill.names()) {
+            String definition = refill.adds(column) || refill.made().contains(column)
+                    ? engine.refilled(handle, refill, column)
+                    : engine.shown(handle, table, column);
+            changes.add((refill.adds(column) ? "ADD " : "MODIFY ") + definition + place);
+            place = " AFTER " + quote(column);
+        }
+        if (refill.changesKey() && !refill.oldKey().isEmpty()) {
+            changes.add("DROP PRIMARY KEY");
+        }
+        if (refill.changesKey() && !refill.key().isEmpty()) {
+            changes.add("ADD PRIMARY KEY (" + engine.dialect().list(refill.key()) + ")");
+        }
+        execute("DELETE FROM " + quote(table));
+        execute(changes.toString());
+        execute(refill.copy(engine.dialect(), table, ""));
+    }
+
+    /** The server would keep an index on its other columns, which need not be unique by themselves. */
+    private Collection<String> lostIndexes(Refill refill) {
+        Set<String> lost = new LinkedHashSet<>(refill.keyIndexes());
+        for (String column : refill.dropped()) {
+            lost.addAll(texts(INDEXES, refill.table().schema(), refill.table().table(), column));
+        }
+        return lost;
+    }
+
+    private List<String> texts(String query, @Nullable Object... parameters) {
+        return handle.select(query, parameters).mapTo(String.class).list();
+    }
+
+    private void execute(String sql) {
+        Engine.execute(handle, sql);
+    }
+
+    private String quote(TableName table) {
+        return engine.dialect().quote(table);
+    }
+
+    private String quote(String name) {
+        return engine.dialect().quote(name);
+    }
+}
