@@ -270,7 +270,7 @@ abstract class MirrorSinkSuite {
                 .isTrue();
     }
 
-    private boolean step(Runnable beforeBatch) {
+    boolean step(Runnable beforeBatch) {
         var partition = new TopicPartition("t", 0);
         Worker worker = Worker.strict();
         worker.topicId = copy.topicId;
@@ -339,6 +339,21 @@ abstract class MirrorSinkSuite {
             assertThatThrownBy(() -> target("insert into t (code, n) values " + duplicate))
                     .hasMessageMatching("(?is).*(unique|duplicate).*");
         }
+    }
+
+    @Test
+    void an_index_goes_with_any_of_its_columns() {
+        assumeTrue(kind != TestDatabase.H2, "H2 has no indexes on expressions");
+        source("id int primary key, n int, gone int", "(1, 1, 5)");
+        write();
+        target("create unique index pair on t (n, gone)");
+        if (kind != TestDatabase.MARIADB) {
+            target("create index computed on t (n, abs(gone))");
+        }
+        retire();
+        source("id int primary key, n int", "(1, 1), (2, 1)");
+        step();
+        assertThat(rows("select * from t order by id")).containsExactly("1 1", "2 1");
     }
 
     @Test

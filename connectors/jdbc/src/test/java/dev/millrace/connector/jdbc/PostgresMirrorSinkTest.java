@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -53,6 +54,32 @@ class PostgresMirrorSinkTest extends MirrorSinkSuite {
         assertThat(rows("select * from t order by id")).containsExactly("1 1", "2 3");
         assertThat(rows("select attidentity from pg_attribute where attrelid = 't'::regclass and attname = 'n'"))
                 .containsExactly("a");
+    }
+
+    @Test
+    void policies_and_triggers_follow_a_new_type_and_subscribers_get_no_shadow() {
+        source("id int primary key, v int", "(1, 5)");
+        write();
+        target("""
+    create policy "My rows" on t as restrictive for update to pg_monitor using (v > 0) with check (v < 9);
+    create policy everyone on t using (v is not null);
+    comment on policy everyone on t is 'mine';
+    create function noop() returns trigger language plpgsql as 'begin return null; end';
+    create trigger changed after update of v on t for each row execute function noop();
+    alter table t replica identity full;
+    create publication everything for all tables""");
+        String policies =
+                "select polname, polcmd, polpermissive, polroles, polwithcheck is null, obj_description(oid) from pg_policy order by 1";
+        List<String> before = rows(policies);
+        retire();
+        source("id int primary key, v numeric", "(1, 5.5), (2, 6)");
+        List<String> published = new ArrayList<>();
+        step(() -> published.addAll(rows("select tablename from pg_publication_tables")));
+
+        assertThat(published).noneMatch(name -> name.startsWith("millrace_new"));
+        assertThat(rows("select v from t order by id")).containsExactly("5.5", "6");
+        assertThat(rows(policies)).isEqualTo(before);
+        assertThat(rows("select tgname from pg_trigger")).containsExactly("changed");
     }
 
     @Test

@@ -27,7 +27,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -486,6 +485,7 @@ public abstract class Engine {
                 .toList();
         items.addAll(refill.wanted().size(), ofUser);
         String table = dialect.quote(refill.table());
+        execute(handle, "DELETE FROM " + table); // Triggers see the old rows go, as they see the new ones come.
         execute(handle, "DROP TABLE " + table);
         execute(
                 handle,
@@ -493,12 +493,28 @@ public abstract class Engine {
         for (String sql : old.subList(1, old.size())) {
             boolean isLost = !sql.startsWith("CREATE TRIGGER")
                     && (refill.keyIndexes().stream().anyMatch(sql::contains)
-                            || !Collections.disjoint(plainColumns(lists(sql).get(0)), refill.dropped()));
+                            || namesAny(
+                                    sql.substring(sql.indexOf("(" + lists(sql).get(0))), refill.dropped()));
             if (!isLost) {
                 execute(handle, sql);
             }
         }
         execute(handle, refill.copy(dialect, refill.table(), ""));
+    }
+
+    /** Returns whether an index's columns, expressions or condition have one of these columns. */
+    private boolean namesAny(String sql, List<String> columns) {
+        return SqlTokens.of(sql, syntax).stream()
+                .anyMatch(token -> token.isGroup()
+                        ? namesAny(token.inside(), columns)
+                        : !token.text().startsWith("'")
+                                && !sql.startsWith("(", token.end())
+                                && columns.stream().anyMatch(token.name()::equalsIgnoreCase));
+    }
+
+    /** Returns a statement that keeps a new shadow from the database's subscribers, which lack that table. */
+    public Optional<String> unpublishing(TableName shadow) {
+        return Optional.empty();
     }
 
     /** Gives a column another type, which holds all its values. If the database refuses, the column stays as it is. */

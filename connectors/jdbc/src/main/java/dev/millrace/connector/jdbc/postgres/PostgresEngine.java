@@ -214,6 +214,12 @@ final class PostgresEngine extends PostgresCatalog {
         }
     }
 
+    /** Its rows never outlast their transaction. */
+    @Override
+    public Optional<String> unpublishing(TableName shadow) {
+        return Optional.of("ALTER TABLE " + dialect.quote(shadow) + " SET UNLOGGED");
+    }
+
     @Override
     public void refill(Handle handle, List<Refill> refills) throws SQLException {
         new FrozenRefill(this, handle).run(refills);

@@ -285,6 +285,7 @@ public final class DescribedTables {
                     .map(column -> from.made(column.name(), column.type().name()))
                     .toList();
             note(from, created.name(), notes.idOf(created.name()), made, creation);
+            shadows.onCreated(created.name());
             growth.forget();
         }
     }

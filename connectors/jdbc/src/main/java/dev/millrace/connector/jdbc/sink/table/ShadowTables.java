@@ -99,6 +99,13 @@ public final class ShadowTables {
         return written;
     }
 
+    /** Takes note of any new table. A database that refuses the statement only writes more to its log. */
+    void onCreated(TableName table) {
+        if (!destination(table).equals(table)) {
+            statements.engine().unpublishing(table).ifPresent(statements::attempt);
+        }
+    }
+
     /** Counts a table's rows whose primary key its shadow lacks; all rows without one. */
     public long countMissing(Catalog.Table table) {
         Catalog.Table shadow = statements.find(shadowOf(table.name()));
