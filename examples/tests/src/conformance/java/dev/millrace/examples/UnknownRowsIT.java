@@ -19,6 +19,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies targets whose right rows are not all known. A repair must keep those, and status 0 needs a comparison. */
@@ -295,11 +298,37 @@ class UnknownRowsIT {
         assertThat(verifyWhileCounting().summary()).contains(name + "-db: 1 row in 1 table, 1 difference");
     }
 
+    @Test
+    @ExtendWith(BuiltCheckout.class)
+    void a_row_that_leaves_its_source_before_the_next_poll_is_not_missing() throws Exception {
+        String source = "jdbc:sqlite:" + folder.resolve("queue.db");
+        Sql.execute(source, "CREATE TABLE queue (id INT PRIMARY KEY)");
+        Sql.execute(source, "INSERT INTO queue VALUES (1)");
+        apply("id INT PRIMARY KEY, note INT", """
+                sources: {in: {url: '%s', topic: NAME, mirror: true, follow: true, every: 1h}}
+                jobs: {counts: {sql: 'SELECT id, count(*) AS note FROM queue GROUP BY 1'}}
+                sinks: {db: {url: 'jdbc:sqlite:NAME.db', from: counts, table: items}}
+                """.formatted(source));
+        awaitRows(1);
+        Sql.execute(source, "INSERT INTO queue VALUES (2), (100)");
+
+        OperationReport report = verify(line -> {
+            if (line.startsWith("reading topic")) {
+                Sql.execute(source, "UPDATE queue SET id = id + 1 WHERE id >= 100");
+            }
+        });
+
+        assertThat(report.summary()).anyMatch(line -> line.contains("1 missing, 0 extra"));
+    }
+
     private OperationReport verifyWhileCounting() throws InterruptedException {
+        var count = new AtomicInteger();
+        return verify(line -> send("a", Integer.toString(count.incrementAndGet())));
+    }
+
+    private OperationReport verify(Consumer<String> onProgress) throws InterruptedException {
         var request = new OperationRequest(OperationRequest.Action.VERIFY, name, List.of(), false);
         return new Verify().run(request, new OperationContext() {
-            private int count;
-
             @Override
             public ConnectWorker worker() {
                 return server.connectWorker();
@@ -307,7 +336,7 @@ class UnknownRowsIT {
 
             @Override
             public void progress(String line) {
-                send("a", Integer.toString(++count));
+                onProgress.accept(line);
             }
 
             @Override

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
@@ -158,10 +159,12 @@ final class Inspection implements AutoCloseable {
                 return findings;
             }
             transit.awaitFirstRows(List.of(source));
-            var ends = reader.ends(worker.worker().cluster().partitions(read::containsKey));
-            var before =
-                    new TopicSnapshot(reader, ends, worker.settings().jobs().stateDir(), pulse);
-            new SourceCheck(source, open.get(), read, before, findings).run(transit);
+            compareSource(findings, () -> {
+                var ends = reader.ends(worker.worker().cluster().partitions(read::containsKey));
+                var before =
+                        new TopicSnapshot(reader, ends, worker.settings().jobs().stateDir(), pulse);
+                return new SourceCheck(source, open.get(), read, before, findings);
+            });
             if (!context.isLive() && findings.wrong() > 0) {
                 findings.note("if the source has changed since the last run, a further run may be enough");
             }
@@ -170,6 +173,25 @@ final class Inspection implements AutoCloseable {
             findings.fail("it can't be read", e);
         }
         return findings;
+    }
+
+    /** A row that comes and goes between two polls gets no record, so a difference counts only if a second reading has it too. */
+    private void compareSource(Findings findings, Supplier<SourceCheck> checks) throws InterruptedException {
+        try (SourceCheck first = checks.get()) {
+            first.compare(transit, row -> true);
+            if (!first.hasDifferences() || findings.hasBacklog() || !context.isLive()) {
+                first.report();
+                return;
+            }
+            findings.restart();
+            pulse.phase("second look, ");
+            try (SourceCheck second = checks.get()) {
+                second.compare(transit, first::differs);
+                second.report();
+            }
+        } finally {
+            pulse.phase("");
+        }
     }
 
     private void read(List<SinkCheck> some, Function<SinkCheck, RowSides> sides, Consumer<SinkCheck> onOpened)

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Compares the topics that queries read with their source. A new reading of a source has no position, so each of its rows must be
  * the topic's row from before the reading, or that of a later record.
  */
-final class SourceCheck implements OpenSource.Reader {
+final class SourceCheck implements OpenSource.Reader, AutoCloseable {
 
     private final DeployedPart source;
     private final OpenSource open;
@@ -49,26 +50,41 @@ final class SourceCheck implements OpenSource.Reader {
         this.findings = findings;
     }
 
-    void run(Transit transit) throws InterruptedException {
-        try (comparison) {
-            before.pulse().step("reading " + source.connector());
-            long startMs = transit.nowMs();
-            open.read(this);
-            long endMs = transit.nowMs();
-            tables.values().forEach(table -> before.addTo(comparison, table, findings));
-            RowBag awaited = comparison.newBag();
-            comparison.end(difference -> await(difference, awaited));
-            var next = new HashMap<>(before.ends());
-            BooleanSupplier awaitsMore = () -> {
-                before.reader().follow(next, record -> onChange(record, awaited));
-                return !awaited.isEmpty();
-            };
-            transit.awaitChanges(findings, awaitsMore, List.of(source), startMs, endMs);
-            comparison.differences(difference -> {
-                findings.table(difference.row().layout().table()).changing--;
-                findings.add(difference);
-            });
-        }
+    /** Finds the differences among some rows that no later record explains. */
+    void compare(Transit transit, Predicate<TargetRow> isInDoubt) throws InterruptedException {
+        before.pulse().step("reading " + source.connector());
+        long startMs = transit.nowMs();
+        open.read(this);
+        long endMs = transit.nowMs();
+        tables.values().forEach(table -> before.addTo(comparison, table, findings));
+        RowBag awaited = comparison.newBag();
+        comparison.end(difference -> isInDoubt.test(difference.row()) && await(difference, awaited));
+        var next = new HashMap<>(before.ends());
+        BooleanSupplier awaitsMore = () -> {
+            before.reader().follow(next, record -> onChange(record, awaited));
+            return !awaited.isEmpty();
+        };
+        transit.awaitChanges(findings, awaitsMore, List.of(source), startMs, endMs);
+    }
+
+    boolean hasDifferences() {
+        return comparison.hasDifferences();
+    }
+
+    boolean differs(TargetRow row) {
+        return comparison.differs(row);
+    }
+
+    void report() {
+        comparison.differences(difference -> {
+            findings.table(difference.row().layout().table()).changing--;
+            findings.add(difference);
+        });
+    }
+
+    @Override
+    public void close() {
+        comparison.close();
     }
 
     /** Notes the record that would explain a difference: the source's row, or a tombstone. Returns whether the difference counts. */
