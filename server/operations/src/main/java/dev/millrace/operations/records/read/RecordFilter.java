@@ -11,10 +11,10 @@ import dev.millrace.operations.records.format.Format;
 import dev.millrace.operations.records.format.Payload;
 import dev.millrace.operations.records.format.RecordDecoder;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.value.JsonReader;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -132,7 +132,7 @@ public final class RecordFilter {
                 PluginScope.run(cel, () -> cel.configure(Map.of("condition", condition, "sql.rules", true)));
             } catch (ConfigException e) {
                 throw RequestRefusedException.badRequest(
-                        "filter " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+                        "filter " + Problem.from(e).text().withoutLabel());
             }
         }
 
