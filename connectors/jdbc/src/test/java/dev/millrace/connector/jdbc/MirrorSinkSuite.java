@@ -391,6 +391,18 @@ abstract class MirrorSinkSuite {
         assertThat(rows("select id, v from t order by id")).containsExactly("1 2020-01-06", "2 null");
     }
 
+    @Test
+    void earlier_rows_of_a_step_do_not_undo_a_wider_type() {
+        source("id int primary key, v int", "(1, 5)");
+        write();
+        source("id int primary key, v int", "(1, 6)");
+        source("id int primary key, v varchar(9)", "(1, 'seven')");
+
+        assertThat(step(() -> {})).isFalse();
+
+        assertThat(rows("select * from t")).containsExactly("1 seven");
+    }
+
     private void rekey() {
         source("id int primary key, v int", "(1, 5), (2, 6)");
         for (int id : List.of(1, 2)) {

@@ -47,6 +47,9 @@ final class AlteredSources {
     /** By topic, the offset of the record for which this step has altered the table. */
     private final Map<String, Long> altered = new HashMap<>();
 
+    /** By topic, the first record with a row in the present attempt. */
+    private final Map<String, SinkRecord> firstRows = new HashMap<>();
+
     AlteredSources(Database database, Tables tables) {
         this.database = database;
         this.tables = tables;
@@ -61,13 +64,21 @@ final class AlteredSources {
         altered.clear();
     }
 
+    void onAttempt() {
+        firstRows.clear();
+    }
+
     /** Prepares the step's next attempt. Returns false if it has to be written in parts. */
     boolean follow(AlterationException alteration, SinkRecord record) throws RowException {
         String topic = record.originalTopic();
         if (changes.containsKey(topic)) {
             return false;
         }
-        if (alteration.keepsValues()) {
+        if (alteration.kind() == AlterationException.Kind.WIDENS && !record.equals(firstRows.get(topic))) {
+            return false; // The earlier rows need the former type, and a delete without a key finds its row only in
+            // that.
+        }
+        if (alteration.kind() != AlterationException.Kind.NEEDS_ALL_ROWS) {
             // An earlier record may ask to undo it.
             if (altered.computeIfAbsent(topic, absent -> record.originalKafkaOffset())
                     != record.originalKafkaOffset()) {
@@ -100,6 +111,9 @@ final class AlteredSources {
     boolean absorbs(SinkRecord record) {
         Change change = changes.isEmpty() ? null : changes.get(record.originalTopic());
         if (change == null) {
+            if (record.value() != null) {
+                firstRows.putIfAbsent(record.originalTopic(), record);
+            }
             return false;
         }
         if (change.newKey == null && KeylessRows.isDelete(record) && !change.deletes.contains(record)) {

@@ -115,6 +115,7 @@ final class Replacement {
     }
 
     void onAttempt(Set<String> completed) {
+        altered.onAttempt();
         if (!retired.isEmpty()) {
             completed.stream().filter(retired::containsKey).forEach(due::add);
             undeleted.addAll(due);

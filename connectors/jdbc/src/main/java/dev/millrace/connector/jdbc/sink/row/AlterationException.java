@@ -3,18 +3,25 @@ package dev.millrace.connector.jdbc.sink.row;
 /** A record needs a change of its table that earlier records would not fit. The caller writes those first. */
 public final class AlterationException extends RuntimeException {
 
-    private final transient Runnable alteration;
-    private final boolean keepsValues;
-
-    AlterationException(boolean keepsValues, Runnable alteration) {
-        super("a table must be altered", null, false, false);
-        this.alteration = alteration;
-        this.keepsValues = keepsValues;
+    /** The effect on the table's rows. */
+    public enum Kind {
+        KEEPS_VALUES,
+        /** A column gets another type that holds its values. A record with the former type would change it back. */
+        WIDENS,
+        NEEDS_ALL_ROWS
     }
 
-    /** Returns whether readers find the same values afterwards. */
-    public boolean keepsValues() {
-        return keepsValues;
+    private final transient Runnable alteration;
+    private final Kind kind;
+
+    AlterationException(Kind kind, Runnable alteration) {
+        super("a table must be altered", null, false, false);
+        this.alteration = alteration;
+        this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
     }
 
     public void alter() {

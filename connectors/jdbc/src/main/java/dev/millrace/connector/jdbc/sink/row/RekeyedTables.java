@@ -35,7 +35,7 @@ public final class RekeyedTables {
         String change = HeaderText.of(record, Mirror.REKEYED);
         if (change != null && !done.contains(change)) {
             TableName name = tables.of(record);
-            throw new AlterationException(false, () -> {
+            throw new AlterationException(AlterationException.Kind.NEEDS_ALL_ROWS, () -> {
                 clear(name, record);
                 done.add(change);
             });

@@ -238,7 +238,7 @@ public final class Tables {
 
     private static void require(@Nullable Runnable alteration) {
         if (alteration != null) {
-            throw new AlterationException(true, alteration);
+            throw new AlterationException(AlterationException.Kind.KEEPS_VALUES, alteration);
         }
     }
 
@@ -250,7 +250,10 @@ public final class Tables {
             if (definition != null && !field.key()) {
                 var retyping = changes.retyping(table, columns.get(i), field, definition, from.ownColumn(field.name()));
                 if (retyping != null) {
-                    throw new AlterationException(retyping.widens(), retyping.work());
+                    var kind = retyping.widens()
+                            ? AlterationException.Kind.WIDENS
+                            : AlterationException.Kind.NEEDS_ALL_ROWS;
+                    throw new AlterationException(kind, retyping.work());
                 }
             }
         }
