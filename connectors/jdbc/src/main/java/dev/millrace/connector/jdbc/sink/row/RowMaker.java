@@ -392,7 +392,7 @@ public final class RowMaker {
     private void renewIfOutdated(SinkRecord record) throws RowException {
         ShadowTables shadows = tables.described().shadows();
         Catalog.Table table = tables.takeCleared(record);
-        if (table != null && !tables.fits(record, table, shapes) && shadows.begin(table.name(), null)) {
+        if (table != null && !tables.fits(record, table, shapes) && shadows.beginOutsideStep(table.name())) {
             try {
                 tables.target(shapes.of(record));
                 shadows.accept(table.name());

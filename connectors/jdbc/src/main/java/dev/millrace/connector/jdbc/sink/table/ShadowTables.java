@@ -71,6 +71,12 @@ public final class ShadowTables {
         return true;
     }
 
+    /** Begins a rebuild that {@link #accept} ends. Its statements commit, so a step's transaction goes first, which would take the shadow with it. */
+    public boolean beginOutsideStep(TableName table) {
+        database.rollBack();
+        return begin(table, null);
+    }
+
     public boolean isActive() {
         return !open.isEmpty();
     }
