@@ -411,7 +411,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         List<SourceEvent> batch = batches.take(log.position(), isWhole);
         if (config.workerCompares) {
             SourceEvent.Outdated before = outdated;
-            outdated = tables.outdated();
+            outdated = tables.outdated(clock.millis());
             if (!outdated.equals(before)) {
                 batch.add(outdated);
             }

@@ -48,6 +48,9 @@ final class MirroredTables {
     private Set<String> selectedTopics = Set.of();
     private boolean isFirst = true;
 
+    private final ReadingHold<MirroredTable> hold = new ReadingHold<>();
+    private boolean heldAll;
+
     MirroredTables(
             SourceConfig config, Relations relations, ChangeLog log, LogBatches out, OffsetStorageReader offsets) {
         this.config = config;
@@ -68,12 +71,18 @@ final class MirroredTables {
         return tables.get(name);
     }
 
-    SourceEvent.Outdated outdated() {
+    SourceEvent.Outdated outdated(long nowMs) {
         List<MirroredTable> found =
                 all().stream().filter(MirroredTable::isOutdated).toList();
-        return new SourceEvent.Outdated(
-                found.stream().map(MirroredTable::topic).collect(Collectors.toSet()),
-                found.stream().anyMatch(table -> !table.isNew));
+        Set<MirroredTable> inUse = found.stream().filter(table -> !table.isNew).collect(Collectors.toSet());
+        boolean holdsAll = hold.holds(inUse, nowMs);
+        if (heldAll && !holdsAll && !inUse.isEmpty()) {
+            Code.INCOMPLETE_TARGET.warn(
+                    "Tables are altered faster than they can be read again, so the others go on without them. Readers may see states"
+                            + " that the source never had, until those changes pause.");
+        }
+        heldAll = holdsAll;
+        return new SourceEvent.Outdated(found.stream().map(MirroredTable::topic).collect(Collectors.toSet()), holdsAll);
     }
 
     /** Has tables described again, whose versions may have changed and changed back. */
