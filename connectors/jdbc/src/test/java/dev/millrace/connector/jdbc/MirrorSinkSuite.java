@@ -392,15 +392,63 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
-    void earlier_rows_of_a_step_do_not_undo_a_wider_type() {
+    void a_step_with_changes_before_a_wider_type_is_whole_and_keeps_the_values_of_the_user() {
+        source("id int primary key, v int, n int", "(1, 5, 1), (2, 5, 1)");
+        write();
+        target("alter table t add note int;\nupdate t set note = 9");
+        source("id int primary key, v int, n int", "(1, 6, 1)");
+        delete("t", 2);
+        source("id int primary key, v varchar(9), n int", "(1, 'seven', 1)");
+        source("id int primary key, v varchar(9), n varchar(9)", "(1, 'eight', 'two')");
+
+        step();
+
+        assertThat(rows("select id, v, n, note from t")).containsExactly("1 eight two 9");
+    }
+
+    @Test
+    void a_step_is_whole_after_a_kill_that_has_left_a_column_wider() {
         source("id int primary key, v int", "(1, 5)");
         write();
         source("id int primary key, v int", "(1, 6)");
         source("id int primary key, v varchar(9)", "(1, 'seven')");
+        var batches = new AtomicInteger();
+        assertThatThrownBy(() -> step(
+                        () -> assertThat(batches.incrementAndGet()).as("killed").isOne()))
+                .hasMessageContaining("killed");
 
-        assertThat(step(() -> {})).isFalse();
+        step();
 
         assertThat(rows("select * from t")).containsExactly("1 seven");
+    }
+
+    @Test
+    void a_step_with_a_wider_type_in_a_table_without_a_key_is_whole() {
+        source("v int", "(5)");
+        write();
+        delete(copy.topics.get("t").get(0), 0);
+        source("v varchar(9)", "('five'), ('six')");
+
+        step();
+
+        assertThat(rows("select * from t")).containsExactlyInAnyOrder("five", "six");
+        assertThatThrownBy(() -> rows("select * from t_old")).isNotNull();
+    }
+
+    @Test
+    void a_step_with_many_changes_of_keys_and_types_is_whole() {
+        source("id int primary key, v int", "(1, 4)");
+        write();
+        rekey();
+        for (int day = 10; day < 22; day++) {
+            source("id date, v int primary key", "('2020-01-%d', 5), (null, 7)".formatted(day));
+            source("id int, v int primary key", "(%d, 5), (null, 7)".formatted(day));
+        }
+
+        step();
+
+        assertThat(rows("select * from t order by v")).containsExactly("21 5", "null 7");
+        assertThat(rows("select * from t_old")).containsExactly("1 4");
     }
 
     private void rekey() {

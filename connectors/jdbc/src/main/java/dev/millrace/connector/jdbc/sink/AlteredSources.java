@@ -6,134 +6,190 @@ import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.connect.HeaderText;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.OffsetSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a step whole in which a mirrored table changes. The mirror sends all rows again after a new key or type, so these fill one of the {@link
- * ShadowTables}, and the step's earlier records of that topic are left out. Task's thread only.
+ * Keeps a step whole in which a mirrored table changes. The mirror sends all rows again after a new key or type, so the rows before a topic's last
+ * change are left out. A wider type is given to the table itself if it has a key. Any other change fills one of the {@link ShadowTables}.
+ * Task's thread only.
  */
 final class AlteredSources {
     private static final class Change {
         final SinkRecord first;
-        final Catalog.Table table;
         final @Nullable String newKey;
 
-        /** By partition, the offset of the change; the highest long before it is met. */
+        /** The table that a shadow replaces; null if it is altered in place. */
+        final Catalog.@Nullable Table replaced;
+
+        /** Whether the table's former rows may have values that the new ones lack. */
+        boolean losesValues;
+
+        /** By partition, the offset of the topic's change before this one. A table may get an earlier type back. */
+        final Map<Integer, Long> earlierStarts = new HashMap<>();
+
+        /** By partition, the offset of the change, once it is met. */
         final Map<Integer, Long> starts = new HashMap<>();
+
+        /** The partitions in which the change must be met. Otherwise, the rows that were left out may be the latest ones. */
+        final Set<Integer> awaited = new HashSet<>();
 
         final OffsetSet deletes = new OffsetSet();
         long deleteCount;
 
-        Change(SinkRecord first, Catalog.Table table) {
+        Change(SinkRecord first, Catalog.@Nullable Table replaced, @Nullable Change earlier) {
             this.first = first;
-            this.table = table;
             this.newKey = HeaderText.of(first, Mirror.REKEYED);
+            this.replaced = replaced;
+            if (earlier != null) {
+                losesValues = earlier.losesValues;
+                earlierStarts.putAll(earlier.earlierStarts);
+                earlierStarts.putAll(earlier.starts);
+            }
+        }
+
+        boolean isShownBy(SinkRecord record) {
+            return record.originalKafkaOffset() >= earlierStarts.getOrDefault(record.originalKafkaPartition(), 0L)
+                    && (newKey == null
+                            ? Objects.equals(record.valueSchema(), first.valueSchema())
+                            : newKey.equals(HeaderText.of(record, Mirror.REKEYED)));
         }
     }
 
     private final Database database;
     private final Tables tables;
+    private final ShadowTables shadows;
+
+    /** By topic, the last change that the step has met. */
     private final Map<String, Change> changes = new HashMap<>();
 
-    /** By topic, the offset of the record for which this step has altered the table. */
-    private final Map<String, Long> altered = new HashMap<>();
+    /** By topic, the offset of the record for which this step has renamed the table or its key. */
+    private final Map<String, Long> renamed = new HashMap<>();
 
-    /** By topic, the first record with a row in the present attempt. */
-    private final Map<String, SinkRecord> firstRows = new HashMap<>();
+    private int followed;
 
     AlteredSources(Database database, Tables tables) {
         this.database = database;
         this.tables = tables;
+        this.shadows = tables.described().shadows();
     }
 
     boolean isActive() {
-        return !changes.isEmpty() || !altered.isEmpty();
+        return !changes.isEmpty() || !renamed.isEmpty();
+    }
+
+    /** Returns the number of changes for which the step has started over. */
+    int followed() {
+        return followed;
     }
 
     void forget() {
         changes.clear();
-        altered.clear();
-    }
-
-    void onAttempt() {
-        firstRows.clear();
+        renamed.clear();
+        followed = 0;
     }
 
     /** Prepares the step's next attempt. Returns false if it has to be written in parts. */
     boolean follow(AlterationException alteration, SinkRecord record) throws RowException {
         String topic = record.originalTopic();
-        if (changes.containsKey(topic)) {
-            return false;
-        }
-        if (alteration.kind() == AlterationException.Kind.WIDENS && !record.equals(firstRows.get(topic))) {
-            return false; // The earlier rows need the former type, and a delete without a key finds its row only in
-            // that.
-        }
-        if (alteration.kind() != AlterationException.Kind.NEEDS_ALL_ROWS) {
+        if (alteration.kind() == AlterationException.Kind.KEEPS_VALUES) {
             // An earlier record may ask to undo it.
-            if (altered.computeIfAbsent(topic, absent -> record.originalKafkaOffset())
+            if (renamed.computeIfAbsent(topic, absent -> record.originalKafkaOffset())
                     != record.originalKafkaOffset()) {
                 return false;
             }
             alteration.alter();
             return true;
         }
-        Catalog.Table table = tables.find(tables.of(record));
-        if (table == null
-                || !tables.described().shadows().destination(table.name()).equals(table.name())
-                || !tables.follows(table.name(), record)) {
+        Change earlier = changes.get(topic);
+        boolean isSameRecord = earlier != null && earlier.first.equals(record);
+        Catalog.Table replaced = earlier == null ? null : earlier.replaced;
+        if (isSameRecord && replaced != null) {
+            return false; // The shadow was made for it.
+        }
+        followed += isSameRecord ? 0 : 1;
+        boolean widens = alteration.kind() == AlterationException.Kind.WIDENS;
+        if (replaced != null) {
+            shadows.settle(replaced.name()::equals);
+        } else if (widens && record.key() != null) {
+            changes.put(topic, new Change(record, null, earlier));
+            alteration.alter();
+            return true;
+        } else {
+            replaced = replaceable(record);
+        }
+        if (replaced == null) {
             return false;
         }
-        var change = new Change(record, table);
+        var change = new Change(record, replaced, earlier);
+        change.losesValues |= !widens;
         changes.put(topic, change);
+        String cause = "its source has another " + (change.newKey == null ? "type" : "key");
+        return shadows.begin(replaced.name(), change.losesValues ? cause : null);
+    }
+
+    /** Returns a record's table if a shadow may take its place. */
+    private Catalog.@Nullable Table replaceable(SinkRecord record) throws RowException {
+        Catalog.Table table = tables.find(tables.of(record));
+        if (table == null
+                || !shadows.destination(table.name()).equals(table.name())
+                || !tables.follows(table.name(), record)) {
+            return null;
+        }
         List<TableColumn> ofOthers = table.columns().values().stream()
                 .filter(column -> !column.computed() && !tables.isOwn(table.name(), column))
                 .toList();
-        return (change.newKey != null
+        boolean hasNewKey = HeaderText.of(record, Mirror.REKEYED) != null;
+        return hasNewKey
                         || new ForeignValues(database, table.name())
                                 .find(ofOthers)
-                                .isEmpty())
-                && tables.described()
-                        .shadows()
-                        .begin(table.name(), "its source has another " + (change.newKey == null ? "type" : "key"));
+                                .isEmpty()
+                ? table
+                : null;
     }
 
-    /** Returns whether a record belongs to the table's former rows. */
+    /** Returns whether a record belongs to the table's former rows. A table that stays needs their deletes. */
     boolean absorbs(SinkRecord record) {
         Change change = changes.isEmpty() ? null : changes.get(record.originalTopic());
         if (change == null) {
-            if (record.value() != null) {
-                firstRows.putIfAbsent(record.originalTopic(), record);
-            }
             return false;
         }
-        if (change.newKey == null && KeylessRows.isDelete(record) && !change.deletes.contains(record)) {
+        boolean isDelete = KeylessRows.isDelete(record);
+        if (isDelete && change.replaced == null) {
+            return false;
+        }
+        if (isDelete && change.newKey == null && !change.deletes.contains(record)) {
             change.deletes.add(record);
             change.deleteCount++;
         }
-        boolean showsChange = change.newKey == null
-                ? Objects.equals(record.valueSchema(), change.first.valueSchema())
-                : change.newKey.equals(HeaderText.of(record, Mirror.REKEYED));
-        long offset = record.originalKafkaOffset();
-        long start =
-                change.starts.merge(record.originalKafkaPartition(), showsChange ? offset : Long.MAX_VALUE, Math::min);
-        return offset < start || (showsChange && change.newKey != null);
+        int partition = record.originalKafkaPartition();
+        boolean showsChange = change.isShownBy(record);
+        if (showsChange) {
+            change.starts.merge(partition, record.originalKafkaOffset(), Math::min);
+        } else if (!isDelete || change.newKey != null) {
+            change.awaited.add(partition);
+        }
+        return record.originalKafkaOffset() < change.starts.getOrDefault(partition, Long.MAX_VALUE)
+                || (showsChange && change.newKey != null);
     }
 
-    /** Returns whether the shadows have all rows. Compaction may have taken a partition's sign of a new key, and rows of others don't come again. */
+    /** Returns whether the tables have all rows. Compaction may have taken a partition's sign of a new key, and rows of others don't come again. */
     boolean areComplete() {
         return changes.values().stream()
-                .allMatch(change -> change.newKey == null
-                        ? tables.described().shadows().countMissing(change.table) <= change.deleteCount
-                        : !change.starts.containsValue(Long.MAX_VALUE));
+                .allMatch(change -> change.starts.keySet().containsAll(change.awaited)
+                        && (change.newKey != null
+                                || change.replaced == null
+                                || shadows.countMissing(change.replaced) <= change.deleteCount));
     }
 }

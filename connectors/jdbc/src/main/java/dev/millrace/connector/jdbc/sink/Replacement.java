@@ -99,6 +99,11 @@ final class Replacement {
         return altered.follow(alteration, record);
     }
 
+    /** See {@link AlteredSources#followed}. */
+    int followedChanges() {
+        return altered.followed();
+    }
+
     void beforeCommit(LongTransaction transaction) {
         if (!altered.areComplete()) {
             throw new StepWriter.GivenUpException("a changed table has not got all its rows again", true);
@@ -115,7 +120,6 @@ final class Replacement {
     }
 
     void onAttempt(Set<String> completed) {
-        altered.onAttempt();
         if (!retired.isEmpty()) {
             completed.stream().filter(retired::containsKey).forEach(due::add);
             undeleted.addAll(due);

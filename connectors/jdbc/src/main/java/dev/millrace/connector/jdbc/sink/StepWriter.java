@@ -47,7 +47,10 @@ final class StepWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StepWriter.class);
 
-    /** Each restart follows a change of a table or of the rows that are set aside. After so many, the task pauses and shows that it is retrying. */
+    /**
+     * Each restart follows a change of a table or of the rows that are set aside. After so many, the task pauses and shows that it is retrying.
+     * Those for a source's new key or type don't count, since the next step would repeat them all.
+     */
     private static final int RESTARTS_MAX = 20;
 
     /** A step waits this long for parents from other topics or sinks. Those may be waiting for its own rows. */
@@ -124,7 +127,7 @@ final class StepWriter {
         }
         if (splits) {
             failed.split(String.valueOf(cause.getMessage()));
-        } else if (failed.restarts() == RESTARTS_MAX) {
+        } else if (failed.restarts() - replacement.followedChanges() >= RESTARTS_MAX) {
             throw new RetriableException(
                     "a transaction has started over " + RESTARTS_MAX + " times, as after deadlocks with other writers");
         } else {

@@ -144,7 +144,7 @@ public final class ColumnGrowth {
         }
         boolean isWider = engine.fragments().isType(ofSource.type())
                 && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
-        if (!isWider && warned.add(List.of(table, column.name()))) {
+        if (!isWider && warned.add(List.of(table, column.name(), ofSource.type()))) {
             Code.TABLE_MISMATCH.warn(
                     "Column {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
                     statements.terms().of(table, column.name()),
@@ -230,6 +230,8 @@ public final class ColumnGrowth {
             wider = types.of(column.type(), need.field(), keys, value);
         }
         if (wider != null && widen(table, column, wider, ofSource)) {
+            // A step that starts over brings the rows of the former type again.
+            warned.add(List.of(table, column.name(), made.sourceType()));
             return true;
         }
         return (wider != null || need.isChanged()) && fixed.add(List.of(table, column.name()));
