@@ -36,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
@@ -414,102 +413,9 @@ public abstract class Engine {
      */
     public void refill(Handle handle, List<Refill> refills) throws SQLException {
         for (Refill refill : refills) {
-            alterToShadow(handle, refill, "DELETE FROM ", "");
+            new RefillAlteration(this, handle, refill).run("DELETE FROM ", "");
             execute(handle, refill.copy(dialect, refill.table(), "OVERRIDING SYSTEM VALUE"));
         }
-    }
-
-    /**
-     * Empties a table, and alters it to be like its shadow. The statements that a view may refuse come before the rows go.
-     *
-     * @param emptying precedes the table's name
-     * @param conversion follows a new type
-     */
-    public void alterToShadow(Handle handle, Refill refill, String emptying, String conversion) {
-        TableName table = refill.table();
-        String alter = "ALTER TABLE " + dialect.quote(table);
-        List<ColumnDefinition> columns =
-                read(handle, refill.shadow(), new Omissions()).columns();
-        Found old = read(handle, table, new Omissions());
-        old.constraints().stream()
-                .filter(each -> each.kind() == Constraint.Kind.PRIMARY_KEY && refill.changesKey())
-                .forEach(key -> execute(handle, key.name().isEmpty() ? alter + " DROP PRIMARY KEY" : drop(table, key)));
-        refill.keyIndexes()
-                .forEach(name -> execute(handle, "DROP INDEX " + dialect.quote(TableName.in(table.schema(), name))));
-        columns.stream()
-                .filter(column -> refill.adds(column.name()))
-                .forEach(column -> execute(
-                        handle,
-                        alter + " ADD " + dialect.quote(column.name()) + " " + column.type() + " "
-                                + column.collation()));
-        refill.dropped().forEach(name -> execute(handle, alter + " DROP COLUMN " + dialect.quote(name)));
-        execute(handle, emptying + dialect.quote(table));
-        old.columns().stream()
-                .filter(column ->
-                        refill.retypes(column.name()) && !column.defaultValue().isEmpty())
-                .forEach(column -> execute(handle, alter(table, column.name()) + " DROP DEFAULT"));
-        for (ColumnDefinition column : columns) {
-            String name = column.name();
-            if (refill.retypes(name)) {
-                execute(
-                        handle,
-                        alter(table, name) + " SET DATA TYPE " + column.type() + " " + column.collation() + conversion);
-            }
-            if ((refill.adds(name) || refill.retypes(name))
-                    && !column.defaultValue().isEmpty()) {
-                execute(handle, alter(table, name) + " SET" + defaultClause(column.defaultValue()));
-            }
-            execute(handle, alter(table, name) + (column.required() ? " SET" : " DROP") + " NOT NULL");
-        }
-        if (refill.changesKey() && !refill.key().isEmpty()) {
-            execute(handle, alter + " ADD PRIMARY KEY (" + dialect.list(refill.key()) + ")");
-        }
-    }
-
-    /**
-     * Refills a table by creating it again, where views find it by its name. The indexes of dropped columns go.
-     *
-     * @param script returns the statement of a table, and then those of its indexes and triggers
-     */
-    protected void recreate(Handle handle, Refill refill, Function<TableName, List<String>> script) {
-        List<String> old = script.apply(refill.table());
-        String shadow = script.apply(refill.shadow()).get(0);
-        List<String> items = new ArrayList<>(SqlTokens.items(lists(shadow).get(0), syntax));
-        List<String> ofUser = SqlTokens.items(lists(old.get(0)).get(0), syntax).stream()
-                .filter(item -> {
-                    String name = SqlTokens.of(item, syntax).get(0).name();
-                    return !refill.adds(name)
-                            && !refill.made().contains(name)
-                            && !refill.wanted().containsKey(name);
-                })
-                .toList();
-        items.addAll(refill.wanted().size(), ofUser);
-        String table = dialect.quote(refill.table());
-        execute(handle, "DELETE FROM " + table); // Triggers see the old rows go, as they see the new ones come.
-        execute(handle, "DROP TABLE " + table);
-        execute(
-                handle,
-                "CREATE TABLE " + table + " (" + String.join(", ", items) + shadow.substring(shadow.lastIndexOf(')')));
-        for (String sql : old.subList(1, old.size())) {
-            boolean isLost = !sql.startsWith("CREATE TRIGGER")
-                    && (refill.keyIndexes().stream().anyMatch(sql::contains)
-                            || namesAny(
-                                    sql.substring(sql.indexOf("(" + lists(sql).get(0))), refill.dropped()));
-            if (!isLost) {
-                execute(handle, sql);
-            }
-        }
-        execute(handle, refill.copy(dialect, refill.table(), ""));
-    }
-
-    /** Returns whether an index's columns, expressions or condition have one of these columns. */
-    private boolean namesAny(String sql, List<String> columns) {
-        return SqlTokens.of(sql, syntax).stream()
-                .anyMatch(token -> token.isGroup()
-                        ? namesAny(token.inside(), columns)
-                        : !token.text().startsWith("'")
-                                && !sql.startsWith("(", token.end())
-                                && columns.stream().anyMatch(token.name()::equalsIgnoreCase));
     }
 
     /** Returns a statement that keeps a new shadow from the database's subscribers, which lack that table. */

@@ -1,10 +1,8 @@
 package dev.millrace.connector.jdbc.duckdb;
 
-import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
-import dev.millrace.connector.jdbc.definition.Refill;
+import dev.millrace.connector.jdbc.definition.ScriptedEngine;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
-import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -17,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 
 /** The catalog of DuckDB, and the ways around its limits for altering a table that has keys or indexes. */
-final class DuckDbEngine extends Engine {
+final class DuckDbEngine extends ScriptedEngine {
     static final SqlTokens.Syntax SYNTAX = new SqlTokens.Syntax("'\"", false);
 
     private static final String OF_TABLE =
@@ -116,15 +114,11 @@ final class DuckDbEngine extends Engine {
     }
 
     @Override
-    public boolean addsConstraints() {
-        return false;
-    }
-
-    @Override
     public void widen(Handle handle, TableName table, TableColumn column, String type) {
         String present = column.type().name();
         String plain = alter(table, column.name()) + " SET DATA TYPE " + type;
-        execute(handle, rebuild(handle, table, column.name(), present, type).orElse(plain));
+        Optional<String> rebuilding = rebuild(handle, table, column.name(), Pattern.quote(present), type);
+        execute(handle, rebuilding.orElse(plain));
         trimZeros(handle, table, column, type);
         if (present.equals("DECIMAL(38,18)[]") && type.equals("VARCHAR[]")) {
             String trim = "UPDATE %s SET %2$s = [e.rtrim('0').rtrim('.') FOR e IN %2$s]";
@@ -138,29 +132,20 @@ final class DuckDbEngine extends Engine {
     }
 
     /** Returns statements that make a table again with other words for a column; empty unless an index or key forbids ALTER TABLE. */
-    private Optional<String> rebuild(Handle handle, TableName table, String column, String from, String to) {
+    private Optional<String> rebuild(Handle handle, TableName table, String column, String pattern, String to) {
         List<String> made = script(handle, table);
         if (made.size() < 2 && !primaryKey(handle, table).contains(column)) {
             return Optional.empty();
         }
-        var items = new StringJoiner(", ");
-        for (String item : SqlTokens.items(lists(made.get(0)).get(0), SYNTAX)) {
-            Token name = SqlTokens.of(item, SYNTAX).get(0);
-            int at = name.name().equals(column) ? item.indexOf(from, name.end()) : -1;
-            items.add(at < 0 ? item : item.substring(0, at) + to + item.substring(at + from.length()));
-        }
+        String items = redefined(made.get(0), column, pattern, to);
         return Optional.of("""
                 CREATE TEMP TABLE millrace_rows AS FROM %1$s; DROP TABLE %1$s; CREATE TABLE %1$s (%2$s); %3$s
                 INSERT INTO %1$s FROM millrace_rows; DROP TABLE millrace_rows""".formatted(dialect.quote(table), items, String.join(" ", made.subList(1, made.size()))));
     }
 
-    private static List<String> script(Handle handle, TableName table) {
+    @Override
+    protected List<String> script(Handle handle, TableName table) {
         String query = "SELECT sql FROM (FROM duckdb_tables() UNION ALL BY NAME FROM duckdb_indexes())" + OF_TABLE;
         return texts(handle, query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table());
-    }
-
-    @Override
-    public void refill(Handle handle, List<Refill> refills) {
-        refills.forEach(refill -> recreate(handle, refill, table -> script(handle, table)));
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.postgres;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Refill;
+import dev.millrace.connector.jdbc.definition.RefillAlteration;
 import dev.millrace.connector.jdbc.postgres.bulk.BulkStatements;
 import dev.millrace.connector.jdbc.postgres.bulk.CopyStream;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -27,11 +28,10 @@ record FrozenRefill(PostgresEngine engine, Handle handle) {
         DependentViews views = lock(new ArrayList<>(refills));
         for (Refill refill : refills) {
             // TRUNCATE refuses even an empty table if a foreign key refers to it.
-            engine.alterToShadow(
-                    handle,
-                    refill,
-                    hasRows(refill.table()) || hasRows(refill.shadow()) ? "TRUNCATE ONLY " : "DELETE FROM ",
-                    " USING NULL");
+            new RefillAlteration(engine, handle, refill)
+                    .run(
+                            hasRows(refill.table()) || hasRows(refill.shadow()) ? "TRUNCATE ONLY " : "DELETE FROM ",
+                            " USING NULL");
         }
         views.restore();
         for (Refill refill : refills) {

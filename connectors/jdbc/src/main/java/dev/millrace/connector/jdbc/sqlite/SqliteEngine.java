@@ -1,8 +1,7 @@
 package dev.millrace.connector.jdbc.sqlite;
 
-import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
-import dev.millrace.connector.jdbc.definition.Refill;
+import dev.millrace.connector.jdbc.definition.ScriptedEngine;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
@@ -22,7 +21,6 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.ConnectionException;
@@ -30,7 +28,7 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** The catalog of SQLite. Checks and collations are only in the text of a table's statement. */
-final class SqliteEngine extends Engine {
+final class SqliteEngine extends ScriptedEngine {
 
     private static final String AUTOINCREMENT = "AUTOINCREMENT";
     private static final Pattern OPTIONS = Pattern.compile("(?i)(STRICT|WITHOUT ROWID)(, (STRICT|WITHOUT ROWID))?|");
@@ -247,11 +245,6 @@ final class SqliteEngine extends Engine {
     }
 
     @Override
-    public boolean addsConstraints() {
-        return false;
-    }
-
-    @Override
     public boolean enforcesForeignKeys(Handle handle) {
         return handle.select("PRAGMA foreign_keys").mapTo(Boolean.class).one();
     }
@@ -285,7 +278,7 @@ final class SqliteEngine extends Engine {
         String value = dialect.types().existing(type).kind() == ColumnType.Kind.TEXT
                 ? "CASE typeof(" + old + ") WHEN 'real' THEN quote(" + old + ") ELSE " + old + " END"
                 : old;
-        rebuild(handle, table, column, rest -> type + rest, value);
+        rebuild(handle, table, column, Pattern.quote(column.type().name()), type, value);
     }
 
     @Override
@@ -299,26 +292,24 @@ final class SqliteEngine extends Engine {
                 handle,
                 table,
                 column,
-                rest -> column.type().name() + rest.replaceFirst(" DEFAULT (" + value + "|\\(" + value + "\\))", ""),
+                " DEFAULT (" + value + "|\\(" + value + "\\))",
+                "",
                 dialect.quote(column.name()));
     }
 
-    /** @param change takes the table's SQL after the column's type, and returns that after its name */
+    /** @param value the column's new value, in terms of the old row */
     private void rebuild(
-            Handle handle, TableName table, TableColumn column, UnaryOperator<String> change, String value) {
+            Handle handle, TableName table, TableColumn column, String pattern, String replacement, String value) {
         String name = dialect.quote(table.table());
-        String sql = statement(handle, table.table());
-        String declared = dialect.quote(column.name()) + " " + column.type().name();
-        int at = Math.max(sql.indexOf("(" + declared), sql.indexOf(", " + declared));
-        if (at < 0 || enforcesForeignKeys(handle)) {
+        List<String> script = script(handle, table);
+        String sql = script.isEmpty() ? "" : script.get(0);
+        boolean isAsMade =
+                sql.contains(dialect.quote(column.name()) + " " + column.type().name());
+        if (!isAsMade || enforcesForeignKeys(handle)) {
             throw new ConnectionException(
-                    new SQLException(at < 0 ? "the table was made again" : "its foreign keys are enforced"));
+                    new SQLException(isAsMade ? "its foreign keys are enforced" : "the table was made again"));
         }
-        at = sql.indexOf(declared, at);
-        List<String> others = texts(
-                handle,
-                "SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table' AND sql IS NOT NULL",
-                table.table());
+        String items = redefined(sql, column.name(), pattern, replacement);
         List<String> columns = handle.select("SELECT name FROM pragma_table_info(?)", table.table())
                 .mapTo(String.class)
                 .map(dialect::quote)
@@ -329,7 +320,7 @@ final class SqliteEngine extends Engine {
                 "CREATE TEMP TABLE millrace_rows AS SELECT * FROM " + name + " ORDER BY "
                         + (sql.matches("(?is).*WITHOUT ROWID.{0,9}") ? "1" : "rowid"));
         execute(handle, "DROP TABLE " + name);
-        execute(handle, sql.substring(0, at) + old + " " + change.apply(sql.substring(at + declared.length())));
+        execute(handle, "CREATE TABLE " + name + " (" + items + sql.substring(sql.lastIndexOf(')')));
         execute(
                 handle,
                 "INSERT INTO " + name + " (" + String.join(", ", columns) + ") SELECT "
@@ -338,13 +329,13 @@ final class SqliteEngine extends Engine {
                                 .collect(Collectors.joining(", "))
                         + " FROM temp.millrace_rows");
         execute(handle, "DROP TABLE temp.millrace_rows");
-        others.forEach(other -> execute(handle, other));
+        script.stream().skip(1).forEach(other -> execute(handle, other));
     }
 
     @Override
-    public void refill(Handle handle, List<Refill> refills) {
+    protected List<String> script(Handle handle, TableName table) {
         String query =
                 "SELECT sql FROM sqlite_master WHERE tbl_name = ? COLLATE NOCASE AND sql IS NOT NULL ORDER BY type <> 'table'";
-        refills.forEach(refill -> recreate(handle, refill, table -> texts(handle, query, table.table())));
+        return texts(handle, query, table.table());
     }
 }
