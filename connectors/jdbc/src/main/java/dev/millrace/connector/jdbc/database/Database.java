@@ -243,6 +243,11 @@ public final class Database implements AutoCloseable {
         creating = transaction;
     }
 
+    /** Returns the open {@link LongTransaction}, if there is one. For work on the database's thread. */
+    public @Nullable LongTransaction longTransaction() {
+        return longTransaction;
+    }
+
     /** Marks the work that creates or adopts a table. See {@link #createTablesIn}. */
     public void setCreatingTable(boolean isCreating) {
         isCreatingTable = isCreating && creating != null && creating.newTables++ < LongTransaction.NEW_TABLES_MAX;

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
@@ -53,6 +54,9 @@ final class RowStatements {
     private volatile @Nullable Sent current;
     private volatile boolean isNetted;
 
+    /** The long transaction of the last rows, unless they have failed. It still has their locks. */
+    private volatile @Nullable LongTransaction continued;
+
     RowStatements(Database database, int batchSize) {
         this.database = database;
         this.dialect = database.dialect();
@@ -68,7 +72,11 @@ final class RowStatements {
      */
     void execute(ValueStatements statements, List<SinkRow> changes, Set<TableName> plain) throws SQLException {
         List<SinkRow> rows = isNetted ? changes : declaredKeys.mergeUpdates(statements, changes);
-        bulk.onTransaction();
+        LongTransaction open = database.longTransaction();
+        if (open == null || !open.equals(continued)) {
+            bulk.onTransaction();
+        }
+        continued = open;
         int start = 0;
         for (int end = 1; end <= rows.size(); end++) {
             if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {
@@ -169,6 +177,7 @@ final class RowStatements {
     Sent takeFailed() {
         Sent failed = current;
         current = null;
+        continued = null;
         return failed;
     }
 

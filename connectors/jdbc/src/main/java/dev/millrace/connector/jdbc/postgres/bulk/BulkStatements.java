@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.bulk;
 
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.postgres.PostgresTypes;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
@@ -12,8 +13,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,7 +35,11 @@ public final class BulkStatements implements BulkWriter {
     /** Whether a table was empty at its first upserts, and has got only new keys since. */
     private final Map<TableName, Boolean> filling = new HashMap<>();
 
-    private final Map<TableName, BulkTable> tables = new HashMap<>();
+    /** By definition, since a transaction may alter a table that it has created. */
+    private final Map<Catalog.Table, BulkTable> tables = new HashMap<>();
+
+    /** The targets whose key this transaction has found to be unique. */
+    private final Set<Target> probed = new HashSet<>();
 
     public BulkStatements(Dialect dialect) {
         this.dialect = dialect;
@@ -41,6 +48,7 @@ public final class BulkStatements implements BulkWriter {
     @Override
     public void onTransaction() {
         tables.clear();
+        probed.clear();
     }
 
     /** Users may have removed the driver from the plugin. */
@@ -60,7 +68,7 @@ public final class BulkStatements implements BulkWriter {
             return false;
         }
         Target target = rows.get(0).target();
-        BulkTable table = table(connection, target.table());
+        BulkTable table = table(connection, target.definition());
         if (action == SinkRow.Action.INSERT ? !table.takesCopy(target) : !table.takesArrays(target)) {
             return false;
         }
@@ -81,8 +89,10 @@ public final class BulkStatements implements BulkWriter {
                 if (table.takesCopy(target)
                         && filling.getOrDefault(target.table(), false)
                         && copiesNew(connection, table, rows)) {
-                    // Fails unless the key is unique, which COPY does not ask.
-                    sendArrays(statements, insert + " LIMIT 0" + onConflict, rows.subList(0, 1));
+                    if (probed.add(target)) {
+                        // Fails unless the key is unique, which COPY does not ask.
+                        sendArrays(statements, insert + " LIMIT 0" + onConflict, rows.subList(0, 1));
+                    }
                 } else {
                     filling.put(
                             target.table(),
@@ -117,11 +127,11 @@ public final class BulkStatements implements BulkWriter {
         CopyFormats.send(connection, into, table.binaryTypes(target), rows);
     }
 
-    private BulkTable table(Connection connection, TableName name) throws SQLException {
-        BulkTable table = tables.get(name);
+    private BulkTable table(Connection connection, Catalog.Table definition) throws SQLException {
+        BulkTable table = tables.get(definition);
         if (table == null) {
-            table = BulkTable.read(connection, dialect.quote(name));
-            tables.put(name, table);
+            table = BulkTable.read(connection, dialect.quote(definition.name()));
+            tables.put(definition, table);
         }
         return table;
     }
