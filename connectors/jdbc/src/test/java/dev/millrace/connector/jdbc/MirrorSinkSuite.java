@@ -436,6 +436,19 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_step_with_changes_before_a_renamed_key_is_whole() {
+        source("id int primary key, v int", "(1, 5), (2, 5)");
+        write();
+        source("id int primary key, v int", "(1, 6)");
+        delete("t", 2);
+        source("code int primary key, v int", "(1, 7)");
+
+        step();
+
+        assertThat(rows("select code, v from t")).containsExactly("1 7");
+    }
+
+    @Test
     void a_step_with_many_changes_of_keys_and_types_is_whole() {
         source("id int primary key, v int", "(1, 4)");
         write();

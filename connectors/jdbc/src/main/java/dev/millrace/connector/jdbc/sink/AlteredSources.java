@@ -33,8 +33,9 @@ final class AlteredSources {
         /** The table that a shadow replaces; null if it is altered in place. */
         final Catalog.@Nullable Table replaced;
 
-        /** Whether the table's former rows may have values that the new ones lack. */
-        boolean losesValues;
+        /** Why the table's former rows may have values that the new ones lack. */
+        @Nullable
+        String causeToArchive;
 
         /** By partition, the offset of the topic's change before this one. A table may get an earlier type back. */
         final Map<Integer, Long> earlierStarts = new HashMap<>();
@@ -53,7 +54,7 @@ final class AlteredSources {
             this.newKey = HeaderText.of(first, Mirror.REKEYED);
             this.replaced = replaced;
             if (earlier != null) {
-                losesValues = earlier.losesValues;
+                causeToArchive = earlier.causeToArchive;
                 earlierStarts.putAll(earlier.earlierStarts);
                 earlierStarts.putAll(earlier.starts);
             }
@@ -74,8 +75,8 @@ final class AlteredSources {
     /** By topic, the last change that the step has met. */
     private final Map<String, Change> changes = new HashMap<>();
 
-    /** By topic, the offset of the record for which this step has renamed the table or its key. */
-    private final Map<String, Long> renamed = new HashMap<>();
+    /** By topic, the record for which this step has renamed the table or its key. */
+    private final Map<String, SinkRecord> renamed = new HashMap<>();
 
     private int followed;
 
@@ -104,39 +105,58 @@ final class AlteredSources {
     boolean follow(AlterationException alteration, SinkRecord record) throws RowException {
         String topic = record.originalTopic();
         if (alteration.kind() == AlterationException.Kind.KEEPS_VALUES) {
-            // An earlier record may ask to undo it.
-            if (renamed.computeIfAbsent(topic, absent -> record.originalKafkaOffset())
-                    != record.originalKafkaOffset()) {
-                return false;
-            }
-            alteration.alter();
-            return true;
+            return rename(alteration, record);
         }
         Change earlier = changes.get(topic);
-        boolean isSameRecord = earlier != null && earlier.first.equals(record);
-        Catalog.Table replaced = earlier == null ? null : earlier.replaced;
-        if (isSameRecord && replaced != null) {
-            return false; // The shadow was made for it.
-        }
-        followed += isSameRecord ? 0 : 1;
         boolean widens = alteration.kind() == AlterationException.Kind.WIDENS;
-        if (replaced != null) {
-            shadows.settle(replaced.name()::equals);
-        } else if (widens && record.key() != null) {
+        if (widens && record.key() != null && (earlier == null || earlier.replaced == null)) {
+            followed += earlier != null && earlier.first.equals(record) ? 0 : 1;
             changes.put(topic, new Change(record, null, earlier));
             alteration.alter();
             return true;
+        }
+        String cause = "its source has another " + (HeaderText.of(record, Mirror.REKEYED) == null ? "type" : "key");
+        return replace(record, widens ? null : cause);
+    }
+
+    /** Renames a table or its key at once. If another record then asks for another name, the later one of the two begins a shadow. */
+    private boolean rename(AlterationException alteration, SinkRecord record) throws RowException {
+        SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
+        if (first.equals(record)) {
+            alteration.alter();
+            return true;
+        }
+        SinkRecord later = first.originalKafkaOffset() > record.originalKafkaOffset() ? first : record;
+        return first.originalKafkaPartition().equals(record.originalKafkaPartition())
+                && !KeylessRows.isDelete(later)
+                && replace(later, "its source has new names");
+    }
+
+    /**
+     * Begins a shadow for the rows from a record on, and returns false if its table can't have one.
+     *
+     * @param causeToArchive null if the new rows have all values of the former ones
+     */
+    private boolean replace(SinkRecord first, @Nullable String causeToArchive) throws RowException {
+        Change earlier = changes.get(first.originalTopic());
+        Catalog.Table replaced = earlier == null ? null : earlier.replaced;
+        if (earlier == null || replaced == null) {
+            replaced = replaceable(first);
+        } else if (earlier.first.equals(first)) {
+            return false; // The shadow was made for it.
         } else {
-            replaced = replaceable(record);
+            shadows.settle(replaced.name()::equals);
         }
         if (replaced == null) {
             return false;
         }
-        var change = new Change(record, replaced, earlier);
-        change.losesValues |= !widens;
-        changes.put(topic, change);
-        String cause = "its source has another " + (change.newKey == null ? "type" : "key");
-        return shadows.begin(replaced.name(), change.losesValues ? cause : null);
+        var change = new Change(first, replaced, earlier);
+        if (change.causeToArchive == null) {
+            change.causeToArchive = causeToArchive;
+        }
+        changes.put(first.originalTopic(), change);
+        followed++;
+        return shadows.begin(replaced.name(), change.causeToArchive);
     }
 
     /** Returns a record's table if a shadow may take its place. */
