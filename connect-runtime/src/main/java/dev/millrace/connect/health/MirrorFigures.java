@@ -37,6 +37,11 @@ public record MirrorFigures(
         return Stream.of(wanted).map(Phase::label).toList().containsAll(phases.values());
     }
 
+    /** Returns whether a working mirror finds no table for a topic. That counts once it has caught up with its config. */
+    public boolean lacks(String topic) {
+        return !halted && !phases.isEmpty() && !phases.containsKey(topic);
+    }
+
     /** Returns the warning about the database's disk. Its text has no figure that changes, so that it counts once. */
     public Optional<Problem> warning() {
         if (retainedBytes == null || (!halted && retainedBytes <= RETAINED_BYTES_MAX)) {

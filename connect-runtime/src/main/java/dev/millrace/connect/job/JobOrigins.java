@@ -18,6 +18,9 @@ public interface JobOrigins {
      */
     Optional<Set<String>> indirectTopics();
 
+    /** Returns the inputs whose mirror finds their tables no more. Never waits. */
+    Set<String> lostInputs();
+
     /** Returns whether a position may lack changes from before the job's start, which a later one is going to have. May wait for the brokers. */
     boolean isOutdated(Position position);
 }

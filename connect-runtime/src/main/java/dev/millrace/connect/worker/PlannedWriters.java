@@ -64,7 +64,8 @@ record PlannedWriters(
                         read -> !startsLater
                                 && positions.awaitsClaimOf(name, isMirror ? read : Set.of())
                                 && order.isBehind(name),
-                        () -> !startsLater && order.isCatchingUp(name)));
+                        () -> !startsLater && order.isCatchingUp(name),
+                        topic -> order.lacksTable(name, topic)));
             }
         }
         return writers;

@@ -23,6 +23,7 @@ import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.operator.relation.LostColumnsException;
 import dev.millrace.streams.runtime.HostedInput;
 import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.StreamThread;
@@ -42,7 +43,9 @@ public final class JobTask extends AbstractJobTask {
     /** The worker limits the time of a stop, and then abandons the task. */
     private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
 
+    private final LostTables lostTables = new LostTables();
     private @Nullable JobTaskContext context;
+    private @Nullable JobOrigins origins;
     private @Nullable URLClassLoader classes;
     private String className = "";
     private String applicationId = "";
@@ -78,7 +81,9 @@ public final class JobTask extends AbstractJobTask {
             MemoryBudget memory = worker.stateMemory(
                     MemoryBudget.class,
                     bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory()));
-            application.setHosting(new Hosting(memory, worker.instanceId(), inputOf(built, worker)));
+            JobTopics topics = built.inspection().topics();
+            origins = worker.origins(built.config(), topics.inputs(), topics.outputs());
+            application.setHosting(new Hosting(memory, worker.instanceId(), inputOf(origins)));
             finite = JobConfig.hasFiniteInput(taskConfig);
             if (finite) {
                 application.expectEndOfInput();
@@ -92,9 +97,7 @@ public final class JobTask extends AbstractJobTask {
         }
     }
 
-    private static @Nullable HostedInput inputOf(BuiltJob built, JobTaskContext worker) {
-        JobTopics topics = built.inspection().topics();
-        JobOrigins origins = worker.origins(built.config(), topics.inputs(), topics.outputs());
+    private static @Nullable HostedInput inputOf(@Nullable JobOrigins origins) {
         return origins == null
                 ? null
                 : new HostedInput(
@@ -147,6 +150,9 @@ public final class JobTask extends AbstractJobTask {
         if (ended) {
             throw new ConnectException("The job's threads have ended: see the worker's log for the cause");
         }
+        if (origins != null && !paused) {
+            lostTables.onLook(origins.lostInputs(), System.currentTimeMillis());
+        }
     }
 
     private Problem problem(Throwable failure) {
@@ -160,6 +166,9 @@ public final class JobTask extends AbstractJobTask {
                             refused.explanation(),
                             Term.TOLERANCE.as("errors: {tolerance: all}"))
                     : Problem.of(Code.BAD_ROW, place + failure.getMessage());
+        }
+        if (Causes.include(failure, LostColumnsException.class)) {
+            return Problem.of(Code.TABLE_MISMATCH, failure.getMessage());
         }
         boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
         Problem problem = Problem.from(failure, place + (explainsItself ? failure.getMessage() : failure.toString()));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -31,13 +32,15 @@ public final class PlannedOrigins implements JobOrigins {
      * @param notes returns its own notes
      * @param isAwaited tells whether it has yet to claim some of its topics, and is going to
      * @param isCatchingUp whether it has yet to reach the end of its input, and works on that
+     * @param lacksTable tells whether a mirror finds no table for a topic
      */
     public record Writer(
             boolean isMirror,
             List<String> topics,
             Supplier<Map<String, Positions.Note>> notes,
             Predicate<Set<String>> isAwaited,
-            BooleanSupplier isCatchingUp) {
+            BooleanSupplier isCatchingUp,
+            Predicate<String> lacksTable) {
         boolean writesOneOf(Set<String> read) {
             return !ownAmong(read).isEmpty();
         }
@@ -95,6 +98,17 @@ public final class PlannedOrigins implements JobOrigins {
         Position due = caughtUp;
         return positions.heldBack(inputs).isEmpty()
                 && position.sources().entrySet().stream().anyMatch(end -> end.getValue() < due.endOf(end.getKey()));
+    }
+
+    @Override
+    public Set<String> lostInputs() {
+        Set<String> lost = new TreeSet<>();
+        for (Writer writer : writers) {
+            writer.ownAmong(inputs).stream()
+                    .filter(topic -> writer.lacksTable.test(topic) && positions.kindOf(topic) != Positions.Kind.PLAIN)
+                    .forEach(lost::add);
+        }
+        return lost;
     }
 
     /** There are none until the workers get their first mirror. */

@@ -1,13 +1,16 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.worker.storage.PlanStore;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +44,16 @@ public record StartOrder(PlanStore plan, ActivityStore activities) {
                         .noneMatch(part -> part.state() == RunState.PAUSED
                                 || part.state() == RunState.FAILED
                                 || part.trouble() != null);
+    }
+
+    /** Returns whether a mirror has caught up, and finds no table for a topic. Transforms may rename its topics, unless it follows a log. */
+    public boolean lacksTable(String mirror, String topic) {
+        MirrorFigures figures = activities.of(new WorkId(mirror, 0)).mirror();
+        ConnectorPlan connector = plan.image().connector(mirror);
+        if (figures == null || connector == null || !figures.lacks(topic) || isBehind(mirror)) {
+            return false;
+        }
+        return !figures.allAre(Phase.COMPARED) || !connector.config().containsKey(ConnectorDefinition.TRANSFORMS);
     }
 
     public boolean isBehind(String name) {

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 /** A job reads the topic "in", and writes "out". */
 class PlannedOriginsTest {
     private static PlannedOrigins.Writer mirror(String topics, boolean isAwaited) {
-        return new PlannedOrigins.Writer(true, List.of(topics), Map::of, read -> isAwaited, () -> false);
+        return new PlannedOrigins.Writer(
+                true, List.of(topics), Map::of, read -> isAwaited, () -> false, topic -> false);
     }
 
     /** @param inputs null for a job that has not started */
@@ -25,7 +26,8 @@ class PlannedOriginsTest {
                 List.of(output),
                 () -> inputs == null ? Map.of() : Map.of("inputs", new Positions.Note(0, inputs)),
                 read -> isAwaited,
-                () -> false);
+                () -> false,
+                topic -> false);
     }
 
     private static Set<String> search(PlannedOrigins.Writer... writers) {
@@ -45,7 +47,7 @@ class PlannedOriginsTest {
     @Test
     void it_waits_for_the_claim_of_a_table_that_is_added_to_a_mirror() {
         var mirror = new PlannedOrigins.Writer(
-                true, List.of("shop.*"), Map::of, read -> read.contains("shop.added"), () -> false);
+                true, List.of("shop.*"), Map::of, read -> read.contains("shop.added"), () -> false, topic -> false);
 
         assertThat(search(mirror, job("shop.a,shop.added", "in", false))).isNull();
         assertThat(search(mirror, job("shop.a", "in", false))).containsOnly("shop.a");
@@ -62,7 +64,8 @@ class PlannedOriginsTest {
     void a_position_is_outdated_until_it_has_the_ends_at_which_the_mirror_has_caught_up() {
         var positions = new FakePositions();
         var isCatchingUp = new AtomicBoolean(true);
-        var mirror = new PlannedOrigins.Writer(true, List.of("in"), Map::of, read -> false, isCatchingUp::get);
+        var mirror = new PlannedOrigins.Writer(
+                true, List.of("in"), Map::of, read -> false, isCatchingUp::get, topic -> false);
         var origins = new PlannedOrigins(positions, Set.of("in"), Set.of("out"), () -> List.of(mirror));
         positions.ends = at(1).ends();
         assertThat(origins.isOutdated(at(1))).isTrue();

@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
 import dev.millrace.streams.record.UnfitValueException;
@@ -36,12 +37,23 @@ final class ReadOperator extends Operator {
         } else if (keyed && value != null) {
             throw new UnfitValueException("the record has no key, which a row of a changing table needs");
         } else if (value != null) {
-            forward(1L, columns.check((Object[]) value), timestampMs);
+            forward(1L, checked((Object[]) value), timestampMs);
         }
     }
 
-    /** The row of an unreadable record says nothing about the columns. */
+    /**
+     * Checks the columns of a row. That of an unreadable record says nothing about them. In a step, a table's row that lacks some becomes such a
+     * row, with their names as its reason, since the table may get them back before any result is sent.
+     */
     private @Nullable Object[] checked(@Nullable Object[] row) {
-        return row.length > width && row[width] instanceof String ? row : columns.check(row);
+        try {
+            return row.length > width && row[width] instanceof String ? row : columns.check(row);
+        } catch (LostColumnsException e) {
+            if (keyed && context.stepping() != Stepping.NONE) {
+                return Rows.append(new Object[width], e.columns);
+            }
+            throw new UnfitValueException(e.getMessage()
+                    + ": change the query to the source's present columns, and apply the pipeline again");
+        }
     }
 }

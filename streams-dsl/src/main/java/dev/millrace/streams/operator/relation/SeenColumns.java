@@ -2,7 +2,6 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.record.UnfitValueException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -41,9 +40,9 @@ final class SeenColumns {
         }
     }
 
-    /** Returns a row without its absences, or throws for a dropped column. */
+    /** Returns a row without its absences. */
     @Nullable
-    Object[] check(@Nullable Object[] row) {
+    Object[] check(@Nullable Object[] row) throws LostColumnsException {
         boolean isWhole = row.length == names.size();
         BitSet absent = isWhole ? NONE : (BitSet) Objects.requireNonNull(row[names.size()]);
         if (!absent.equals(lastAbsent)) {
@@ -52,15 +51,13 @@ final class SeenColumns {
         return isWhole ? row : Arrays.copyOf(row, names.size());
     }
 
-    private void onOtherColumns(BitSet absent) {
+    private void onOtherColumns(BitSet absent) throws LostColumnsException {
         List<String> dropped = absent.stream()
                 .filter(column -> (seen.get(column / PER_NUMBER).get() & bitOf(column)) != 0)
                 .mapToObj(names::get)
                 .toList();
         if (!dropped.isEmpty() && !sparse) {
-            throw new UnfitValueException(
-                    "the record lacks the columns " + dropped
-                            + ", which earlier ones had: change the query to the source's present columns, and apply the pipeline again");
+            throw new LostColumnsException(dropped);
         }
         for (int column = absent.nextClearBit(0); column < names.size(); column = absent.nextClearBit(column + 1)) {
             CommittedLong number = seen.get(column / PER_NUMBER);

@@ -2,11 +2,14 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.record.UnfitValueException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the row of a record key. An unreadable record removes the row, and waits for its own replacement. */
@@ -46,6 +49,18 @@ final class UpsertOperator extends StatefulOperator {
     }
 
     private void report(@Nullable Object[] keyAndReason) {
+        if (keyAndReason[1] instanceof List<?> columns) {
+            throw lackOf(columns);
+        }
         onBadRow(keyAndReason, new UnfitValueException((String) requireNonNull(keyAndReason[1])));
+    }
+
+    /** No policy may skip this: all rows of the table would leave the result. */
+    private RecordFailedException lackOf(List<?> columns) {
+        ConsumerRecord<byte[], byte[]> record = context.origin().record();
+        return new RecordFailedException(
+                (record == null ? "A table" : "Table " + record.topic()) + " has lost the columns " + columns
+                        + ", which the query reads; restore them in its source, or change the query and apply the pipeline again",
+                new LostColumnsException(columns));
     }
 }
