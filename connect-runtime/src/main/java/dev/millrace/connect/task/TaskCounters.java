@@ -142,6 +142,10 @@ public final class TaskCounters {
         sourcesWord = isCaughtUp;
     }
 
+    public boolean isOfSource() {
+        return sourcesWord != null;
+    }
+
     public CatchUpWatch catchUp() {
         return catchUp;
     }

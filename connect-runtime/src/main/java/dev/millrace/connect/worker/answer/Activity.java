@@ -81,7 +81,8 @@ public record Activity(
         if (progressMs == null || nowMs - progressMs <= RATE_AGE_MS_MAX) {
             return this;
         }
-        var still = new Flow(flow.records(), 0, flow.failedRecords(), flow.lag(), progressMs, flow.lastError());
+        var still = new Flow(
+                flow.records(), 0, flow.failedRecords(), flow.lag(), progressMs, flow.lastError(), flow.behindSince());
         return new Activity(
                 state,
                 configOffset,
@@ -105,6 +106,7 @@ public record Activity(
      *
      * @param lag a sink's or job's unread records; null if unknown
      * @param lastError the error of the last record that has failed
+     * @param behindSince the time from which its input may be unhandled; null if it has handled all that it knows of
      */
     public record Flow(
             long records,
@@ -112,8 +114,9 @@ public record Activity(
             @JsonProperty("failed_records") long failedRecords,
             @Nullable Long lag,
             @JsonProperty("last_progress_at") @Nullable Long lastProgressAt,
-            @JsonProperty("last_error") @Nullable String lastError) {
-        public static final Flow NONE = new Flow(0, 0, 0, null, null, null);
+            @JsonProperty("last_error") @Nullable String lastError,
+            @JsonProperty("behind_since") @Nullable Long behindSince) {
+        public static final Flow NONE = new Flow(0, 0, 0, null, null, null, null);
     }
 
     /** The further figures of a job's instance, as in {@link JobFigures}. */

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +30,7 @@ public final class ActivityStore implements StorageLog.Reader {
     private final @Nullable String topic;
     private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();
     private final Map<WorkId, Activity> own = new ConcurrentHashMap<>();
+    private final Map<String, List<Problem>> letters = new ConcurrentHashMap<>();
 
     /** @param topic null to keep this worker's activity in memory only */
     public ActivityStore(@Nullable String topic) {
@@ -46,6 +49,20 @@ public final class ActivityStore implements StorageLog.Reader {
     /** @param activity null when the part has left this worker */
     public void onOwn(WorkId id, @Nullable Activity activity) {
         own.compute(id, (key, old) -> activity);
+    }
+
+    /** Returns the problems about the pending dead letters of a connector on this worker. They become part of its activity. */
+    public List<Problem> letters(String connector) {
+        return letters.getOrDefault(connector, List.of());
+    }
+
+    public void onLetters(String connector, List<Problem> problems) {
+        letters.compute(connector, (name, old) -> problems.isEmpty() ? null : problems);
+    }
+
+    /** Returns whether a connector or task is on this worker. */
+    public boolean isOwn(WorkId id) {
+        return own.containsKey(id);
     }
 
     /** @param activity null to remove it */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.Arrears;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.MirrorState;
 import dev.millrace.connect.health.Trouble;
@@ -8,6 +9,7 @@ import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Problem;
@@ -40,6 +42,7 @@ final class ActivityTracker {
     private final Deque<Activity.Failure> failures;
     private final HealthWatch health;
     private final ActivityStore published;
+    private final Arrears arrears;
     private MirrorState mirror;
     private final Map<String, Long> warnedAt = new HashMap<>();
     private @Nullable PluginThread watched;
@@ -61,6 +64,7 @@ final class ActivityTracker {
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
+        this.arrears = new Arrears(flow.behindSince());
         this.health = new HealthWatch(inherited.trouble(), this::shown);
         this.caughtUpRevision = inherited.caughtUpRevision();
     }
@@ -92,12 +96,15 @@ final class ActivityTracker {
         if (run.thread() instanceof TaskThread task) {
             AbstractJobTask instance = task.job();
             job = instance == null ? null : instance.figures();
-            sample(task.counters(), job, nowMs);
+            sample(task, job, trouble == null && task.state() == RunState.RUNNING, nowMs);
             waitsFor = task.waitsFor();
             task.counters().sampleIdleness(nowMs);
             if (task.counters().catchUp().hasCaughtUp()) {
                 caughtUpRevision = task.plan().tasksRevision();
             }
+        }
+        if (run.thread() instanceof ConnectorThread) {
+            problems.addAll(published.letters(run.thread().plan().name()));
         }
         Optional.ofNullable(lastError).ifPresent(error -> problems.add(0, error));
         Optional.ofNullable(run.thread().failure()).ifPresent(error -> problems.add(0, shown(Problem.from(error))));
@@ -139,17 +146,21 @@ final class ActivityTracker {
                 published.latest(new WorkId(thread.plan().name(), 0)).mirror());
     }
 
-    private void sample(TaskCounters counters, @Nullable JobFigures job, long nowMs) {
+    private void sample(TaskThread task, @Nullable JobFigures job, boolean works, long nowMs) {
+        TaskCounters counters = task.counters();
         if (!counters.equals(sampled)) {
             sampled = counters;
             sampledAtMs = nowMs;
             handled = 0;
-            flow = new Activity.Flow(0, 0, 0, null, flow.lastProgressAt(), flow.lastError());
+            flow = new Activity.Flow(0, 0, 0, null, flow.lastProgressAt(), flow.lastError(), flow.behindSince());
+            arrears.onRestart();
         } else if (nowMs - sampledAtMs >= SAMPLE_INTERVAL_MS) {
             long records = job == null ? counters.distinctOut() : job.processed();
             long nowHandled =
                     (job == null ? counters.out() : job.steps()) + counters.skipped() + counters.deadLettered();
             long lag = job == null ? counters.lag() : Objects.requireNonNullElse(job.lag(), -1L);
+            Long waiting = counters.isOfSource() ? Long.valueOf(0) : lag < 0 ? null : lag;
+            arrears.onSample(nowHandled, works ? waiting : null, nowMs);
             Problem error = health.isClear() ? counters.lastRecordError() : counters.lastError();
             if (error != null || health.isClear()) {
                 lastError = error == null ? null : shown(error);
@@ -161,7 +172,8 @@ final class ActivityTracker {
                     job == null ? counters.failed() + counters.malformed() : job.failed(),
                     lag < 0 ? null : lag,
                     nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
-                    lastError == null ? earlier : lastError.toString());
+                    lastError == null ? earlier : lastError.toString(),
+                    arrears.behindSinceMs());
             handled = nowHandled;
             sampledAtMs = nowMs;
         }

@@ -16,7 +16,7 @@ class ActivityTest {
     private final Activity published = new Activity(
             RunState.RUNNING,
             7,
-            new Activity.Flow(400, 200, 1, 30L, 1_000L, null),
+            new Activity.Flow(400, 200, 1, 30L, 1_000L, null, null),
             0,
             null,
             null,
@@ -37,7 +37,7 @@ class ActivityTest {
 
     @Test
     void the_rate_of_a_silent_worker_falls_to_zero() {
-        assertThat(published.at(12_000).flow()).isEqualTo(new Activity.Flow(400, 0, 1, 30L, 1_000L, null));
+        assertThat(published.at(12_000).flow()).isEqualTo(new Activity.Flow(400, 0, 1, 30L, 1_000L, null, null));
     }
 
     @Test

@@ -56,7 +56,7 @@ class WithoutMessagesTest {
         var activity = new Activity(
                 RunState.FAILED,
                 1,
-                new Activity.Flow(77, 0, 1, null, null, TRACE),
+                new Activity.Flow(77, 0, 1, null, null, TRACE, null),
                 0,
                 null,
                 null,

@@ -17,6 +17,7 @@ public enum Code {
     MISSING_KEY,
     TABLE_MISMATCH,
     BAD_ROW,
+    DEAD_LETTERS,
     ROW_TOO_LARGE,
     CHANGED_VALUE,
     LEFT_OUT,

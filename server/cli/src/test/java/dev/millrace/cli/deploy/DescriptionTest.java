@@ -21,7 +21,7 @@ class DescriptionTest {
                 new Status.Part(null, "RUNNING", "a:1", null, null),
                 List.of(new Status.Part(0, "RUNNING", "b:1", null, null)));
         Map<String, ?> activity =
-                Map.of("flow", new Activity.Flow(100, 20, 4, 5L, null, null), "job", job, "failures", List.of());
+                Map.of("flow", new Activity.Flow(100, 20, 4, 5L, null, null, null), "job", job, "failures", List.of());
         Map<String, ?> details = Map.of(
                 "lag",
                 5,

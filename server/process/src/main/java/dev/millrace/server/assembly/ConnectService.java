@@ -7,6 +7,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.code.Exposure;
+import dev.millrace.connect.worker.deadletter.LetterWatch;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.pipeline.expiry.Expiry;
@@ -52,6 +53,7 @@ class ConnectService {
     private volatile @Nullable Expiry expiry;
     private volatile @Nullable Notifier notifier;
     private volatile @Nullable Sweeper sweeper;
+    private volatile @Nullable LetterWatch letters;
     private volatile boolean started;
     private volatile boolean stopped;
 
@@ -185,6 +187,7 @@ class ConnectService {
             expiry = held ? null : Expiry.start(here); // A run has its own.
             notifier = held ? null : Notifier.start(here);
             sweeper = held ? null : Sweeper.start(here);
+            letters = held ? null : LetterWatch.start(here);
         }
         return here;
     }
@@ -195,6 +198,7 @@ class ConnectService {
         Optional.ofNullable(expiry).ifPresent(Expiry::close);
         Optional.ofNullable(notifier).ifPresent(Notifier::close);
         Optional.ofNullable(sweeper).ifPresent(Sweeper::close);
+        Optional.ofNullable(letters).ifPresent(LetterWatch::close);
         if (worker != null) {
             worker.close();
         }
