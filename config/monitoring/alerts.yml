@@ -60,6 +60,14 @@ groups:
           summary: "The records of {{ $labels.connector }} don't get through"
           description: 'It retries, is stalled or keeps failing. "millrace describe {{ $labels.connector }}" shows the cause.'
 
+      - alert: MillraceTableInTrouble
+        expr: max by (job, pipeline, table, verdict, cause, code) (millrace_table_trouble{job=~"millrace.*"}) > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.table }} is {{ $labels.verdict }}, because of {{ $labels.cause }} ({{ $labels.code }})"
+          description: '"millrace get {{ $labels.cause }}" shows the cause.'
+
       - alert: MillraceTaskFailed
         expr: sum by (job, connector) (kafka_connect_worker_connector_failed_task_count{job=~"millrace.*"}) > 0
         for: 2m

@@ -28,6 +28,7 @@ class ArchitectureTest {
             "job",
             "plan",
             "deployed",
+            "verdict",
             "expiry",
             "notify",
             "rights",

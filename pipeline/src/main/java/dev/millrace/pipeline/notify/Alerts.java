@@ -63,7 +63,8 @@ final class Alerts {
                     .getOrDefault(part.getKey(), new Event(part.getKey(), Kind.RECOVERED, nowMs - RELAPSE_MS, 0));
             Kind kind = kind(part.getValue(), last, nowMs);
             if (kind != last.kind()) {
-                after = after.with(new Event(part.getKey(), kind, nowMs, relapses(last, nowMs)));
+                Impact impact = kind == Kind.FAILING ? part.getValue().sight.impact() : null;
+                after = after.with(new Event(part.getKey(), kind, nowMs, relapses(last, nowMs), impact));
             }
         }
         return after;

@@ -1,10 +1,13 @@
 package dev.millrace.pipeline.notify;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.pipeline.Plural;
+import dev.millrace.rows.contract.problem.Code;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The body of a post. Slack and Mattermost show {@code text}; the other fields are for programs. */
 record Message(String text, String pipeline, List<Entry> events) {
@@ -14,29 +17,54 @@ record Message(String text, String pipeline, List<Entry> events) {
 
     private static final int NAME_CHARS_MAX = 100;
 
-    record Entry(String part, String event, String time) {}
+    record Entry(
+            String part,
+            String event,
+            String time,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Impact impact) {}
 
     static Message of(String pipeline, List<Event> events) {
         int omitted = Math.max(0, events.size() - LINES_MAX);
         List<String> lines = new ArrayList<>(List.of("Millrace pipeline " + code(pipeline)
                 + (omitted == 0 ? ":" : ", after " + Plural.of(omitted, "earlier event") + ":")));
-        events.stream().skip(omitted).forEach(event -> lines.add(sentence(event) + " (" + code(time(event)) + ")"));
+        events.stream()
+                .skip(omitted)
+                .forEach(event -> lines.add(sentence(event) + " (" + code(time(event)) + ")" + effect(event.impact())));
         return new Message(
                 String.join("\n", lines),
                 pipeline,
                 events.stream()
-                        .map(event ->
-                                new Entry(event.part(), event.kind().name().toLowerCase(Locale.ROOT), time(event)))
+                        .map(event -> new Entry(
+                                event.part(),
+                                event.kind().name().toLowerCase(Locale.ROOT),
+                                time(event),
+                                event.impact()))
                         .toList());
     }
 
     private static String sentence(Event event) {
         return switch (event.kind()) {
-            case FAILING -> code(event.part()) + " is failing";
+            case FAILING ->
+                code(event.part()) + (setsRowsAside(event.impact()) ? " has set rows aside" : " is failing");
             case BEHIND -> code(event.part()) + " is falling behind";
             case RECOVERED -> code(event.part()) + " has recovered";
             case RUN_FAILED -> "The run has failed, and its output has the cause";
         };
+    }
+
+    private static boolean setsRowsAside(@Nullable Impact impact) {
+        return impact != null && impact.code() == Code.DEAD_LETTERS;
+    }
+
+    private static String effect(@Nullable Impact impact) {
+        if (impact == null || impact.count() == 0) {
+            return "";
+        }
+        String more = impact.count() > 1 ? " and " + Plural.of(impact.count() - 1, "more table") + " are " : " is ";
+        return ": " + code(impact.tables().get(0)) + more + impact.verdict() + ", "
+                + code(impact.code().name());
     }
 
     private static String time(Event event) {

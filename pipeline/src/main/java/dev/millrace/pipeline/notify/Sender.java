@@ -8,12 +8,15 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.deployment.Notes;
 import dev.millrace.pipeline.declaration.HookUrl;
+import dev.millrace.pipeline.verdict.PipelineVerdict;
+import dev.millrace.pipeline.verdict.Verdicts;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.KafkaException;
@@ -32,6 +35,8 @@ final class Sender {
     /** A former sender that was cut off stores its outboxes late. */
     private static final long RELOAD_MS = 300_000;
 
+    private static final long VERDICTS_MS = 2_000;
+
     private final ConnectWorker worker;
     private final InstantSource clock;
     private final Webhook webhook;
@@ -40,6 +45,9 @@ final class Sender {
     private final Map<String, Alerts> alerts = new HashMap<>();
     private final Map<String, Outbox> outboxes = new HashMap<>();
     private final Set<String> unsaved = new HashSet<>();
+    private List<Deployment> deployments = List.of();
+    private List<PipelineVerdict> verdicts = List.of();
+    private long verdictsMs;
     private boolean isFirst;
     private long planVersion;
     private long reloadMs;
@@ -78,7 +86,7 @@ final class Sender {
     private void look(String name, Deployment pipeline) throws InterruptedException {
         Alerts decider = alerts.computeIfAbsent(name, first -> new Alerts());
         long nowMs = clock.millis();
-        decider.onLook(Sight.of(worker.worker(), pipeline.claims().keySet()), nowMs);
+        decider.onLook(sights(pipeline, nowMs), nowMs);
         if (decider.decide(outbox(name), nowMs).equals(outbox(name))
                 && !outbox(name).isDue(nowMs)) {
             return;
@@ -97,16 +105,30 @@ final class Sender {
         withStorage(this::save);
     }
 
+    private Map<String, Sight> sights(Deployment pipeline, long nowMs) {
+        Map<String, Sight> sights = Sight.of(worker.worker(), pipeline.claims().keySet());
+        // The event of a failure is made at once, and needs its tables then.
+        if (nowMs >= verdictsMs || sights.values().stream().anyMatch(sight -> sight.state() == Sight.State.FAILED)) {
+            verdicts = Verdicts.of(worker.worker(), deployments, nowMs);
+            verdictsMs = nowMs + VERDICTS_MS;
+        }
+        verdicts.stream()
+                .filter(verdict -> Objects.equals(verdict.name(), pipeline.name()))
+                .forEach(verdict -> Impact.byPart(verdict.tables(), sights.keySet())
+                        .forEach((part, impact) -> sights.computeIfPresent(part, (same, own) -> own.with(impact))));
+        return sights;
+    }
+
     private Outbox outbox(String name) {
         return outboxes.getOrDefault(name, Outbox.EMPTY);
     }
 
     private void reload() {
         long version = worker.worker().storage().plan().image().version();
-        List<Deployment> all = new Annotations(worker).deployments();
+        deployments = new Annotations(worker).deployments();
         load();
         pipelines.clear();
-        all.stream()
+        deployments.stream()
                 .filter(pipeline -> pipeline.annotations().containsKey(Deployment.NOTIFY))
                 .forEach(pipeline -> pipelines.put(requireNonNull(pipeline.name()), pipeline));
         alerts.keySet().retainAll(pipelines.keySet());

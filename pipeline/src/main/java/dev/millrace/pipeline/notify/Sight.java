@@ -8,7 +8,9 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.pipeline.verdict.Verdict;
 import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -19,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * One look at a part. It has no text of an error, which may quote a record.
  *
  * @param backlog a large lag, or a mirror's long delay; 0 for a small one
+ * @param impact null unless the part keeps tables from being right
  */
-record Sight(State state, long backlog) {
+record Sight(State state, long backlog, @Nullable Impact impact) {
 
     /** The limit of the shipped alert. */
     private static final long LAG_MAX = 10_000;
@@ -36,6 +39,18 @@ record Sight(State state, long backlog) {
         ABSENT,
         /** Paused, stopped, or waiting for its turn. */
         RESTING
+    }
+
+    Sight(State state, long backlog) {
+        this(state, backlog, null);
+    }
+
+    /** A part may work although its tables are wrong. Rows that are set aside don't come back by themselves, while a lost table may. */
+    Sight with(Impact found) {
+        if (state != State.WORKING || found.code() == Code.SUSPENDED) {
+            return new Sight(state, backlog, found);
+        }
+        return new Sight(found.verdict() == Verdict.INCOMPLETE ? State.FAILED : State.BLOCKED, backlog, found);
     }
 
     /** Looks at those of the connectors that exist. Reads only the worker's memory. */

@@ -47,6 +47,7 @@ final class Inspection implements AutoCloseable {
     private final Pulse pulse;
     private final Transit transit;
     private final Inputs inputs;
+    private final JobGaps gaps;
     private final List<String> tables;
     private final List<SinkCheck> sinks;
     private final Map<String, DeployedPart> queries = new TreeMap<>();
@@ -58,6 +59,7 @@ final class Inspection implements AutoCloseable {
         this.pulse = new Pulse(context);
         this.transit = new Transit(context, pulse);
         this.inputs = new Inputs(worker, pipeline, pulse);
+        this.gaps = new JobGaps(worker, pipeline);
         this.tables = request.tables();
         this.sinks = pipeline.selected().stream()
                 .flatMap(part -> Stream.concat(Stream.of(part), pipeline.downstream(part).stream()))
@@ -246,6 +248,7 @@ final class Inspection implements AutoCloseable {
                         "the result of " + writer.connector() + " is taken as it is, and not computed again");
             }
             sink.attempt(() -> Optional.ofNullable(transit.gapOf(writer)).ifPresent(sink.findings::onOutdated));
+            sink.attempt(() -> gaps.of(writer).forEach(sink.findings::onOutdated));
         } else {
             Optional.ofNullable(transit.standstill(writer))
                     .ifPresent(state -> sink.findings.note(

@@ -12,6 +12,7 @@ import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.operations.connectors.Health;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A deployment as one table of its parts, in the order in which records pass them. */
-public record DeploymentDescription(String deployment, List<Part> parts) {
+/** A deployment as one table of its parts, in the order in which records pass them, and one of its target tables. */
+public record DeploymentDescription(String deployment, List<Part> parts, List<TableVerdict> tables) {
     private static final List<String> TYPES = List.of("source", "job", "sink");
 
     private static final List<String> WORST_FIRST =
@@ -93,9 +94,12 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
     }
 
     public static DeploymentDescription read(RestClient client, String deployment) {
+        Map<String, ConnectorSummary> parts =
+                Selection.ofDeployment(client, deployment).parts(client);
         return new DeploymentDescription(
                 deployment,
-                read(client, Selection.ofDeployment(client, deployment).parts(client)));
+                read(client, parts),
+                TableVerdicts.read(client, parts.keySet()).tables());
     }
 
     /** Returns all connectors and jobs of a worker. */
@@ -154,6 +158,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
         List<String> lines = new ArrayList<>(List.of(
                 "deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
         lines.addAll(table.lines());
+        lines.addAll(new TableVerdicts(tables).lines());
         parts.forEach(part -> lines.addAll(MirrorText.lines(part.name(), part.mirror())));
         lines.addAll(errors);
         return lines;

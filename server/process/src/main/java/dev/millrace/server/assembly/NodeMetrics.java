@@ -19,8 +19,10 @@ final class NodeMetrics {
             page.add(new IdleSeries()::report);
             page.add(DiskSeries::report);
         });
+        var tables = new TableMetrics();
         page.add(sink -> connect.running().ifPresent(worker -> {
             WorkerSeries.report(worker.views().metrics(), sink);
+            tables.report(worker, sink);
             ClientSeries.report(sink);
         }));
         return page;

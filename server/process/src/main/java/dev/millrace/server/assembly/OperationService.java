@@ -4,6 +4,7 @@ import dev.millrace.pipeline.notify.NotifyResource;
 import dev.millrace.pipeline.operate.runner.OperationRunner;
 import dev.millrace.pipeline.operate.runner.OperationsResource;
 import dev.millrace.pipeline.sql.DescriptionsResource;
+import dev.millrace.pipeline.verdict.VerdictsResource;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,12 @@ final class OperationService implements AutoCloseable {
         connect.unstarted().onPeerCall(OperationRunner.PEER_SERVICE, request -> runner().answerPeer(request));
     }
 
-    /** Returns the resources of the REST API with those of operations, web hooks and descriptions. */
+    /** Returns the resources of the REST API with those of operations, web hooks, verdicts and descriptions. */
     Set<Object> addedTo(Set<Object> resources) {
         Set<Object> all = new HashSet<>(resources);
         all.add(new OperationsResource(this::runner));
         all.add(new NotifyResource(connect.unstarted()));
+        all.add(new VerdictsResource(connect.unstarted()));
         all.add(new DescriptionsResource(connect.unstarted()));
         return all;
     }

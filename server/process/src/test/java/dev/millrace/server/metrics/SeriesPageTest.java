@@ -65,10 +65,11 @@ class SeriesPageTest {
     void the_lists_of_series_are_up_to_date(@TempDir Path folder) throws IOException {
         declareNode(folder);
         WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(), Map.of(), Map.of(), Map.of()), sink);
+        TableSeries.report(List.of(), 0, sink);
         ClientSeries.report(sink);
         AuditSeries.report(sink);
 
-        assertBlock("pipelines", "millrace_(connector|job|mirror)_.*");
+        assertBlock("pipelines", "millrace_(connector|job|mirror|table)_.*");
         assertBlock("topics", "kafka_(broker|topic|consumergroup).*");
         assertBlock("quorum", "kafka_(controller|server_raft).*");
         assertBlock("connect", "kafka_(connect|producer|consumer|admin_client)_.*");

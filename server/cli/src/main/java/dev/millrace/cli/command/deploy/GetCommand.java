@@ -10,8 +10,10 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Condition;
 import dev.millrace.cli.deploy.DeploymentDescription;
+import dev.millrace.cli.deploy.TableVerdicts;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,8 @@ public final class GetCommand extends RestCommand {
             List<Status.Part> tasks,
             @Nullable Trouble trouble,
             List<Condition.Warning> warnings,
-            List<Problem> problems) {}
+            List<Problem> problems,
+            List<TableVerdict> tables) {}
 
     public GetCommand() {
         super(
@@ -47,7 +50,9 @@ public final class GetCommand extends RestCommand {
         return new Options()
                 .addOption(Command.valued("deployment", "NAME", "List only the connectors of this deployment."))
                 .addOption(Command.flag(
-                        "exit-code", "End with status " + STATUS_TROUBLE + " if one is failed, retrying or stalled."));
+                        "exit-code",
+                        "End with status " + STATUS_TROUBLE
+                                + " if one is failed, retrying or stalled, or one of their tables is in trouble."));
     }
 
     @Override
@@ -55,6 +60,7 @@ public final class GetCommand extends RestCommand {
         Map<String, ConnectorSummary> selected = SelectionOptions.select(invocation, client);
         List<DeploymentDescription.Part> parts = DeploymentDescription.read(client, selected);
 
+        var verdicts = TableVerdicts.read(client, selected.keySet());
         List<Row> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         var table = new TextTable("name", "type", "state", "tasks", "deployment");
@@ -69,16 +75,18 @@ public final class GetCommand extends RestCommand {
                     part.status().tasks(),
                     part.trouble(),
                     part.warnings(),
-                    part.problems()));
+                    part.problems(),
+                    verdicts.of(name)));
             new Condition(part.trouble(), part.warnings()).lines().forEach(line -> notes.add(name + ": " + line));
             table.add(name, part.type(), part.state(), part.status().taskStates(), Objects.toString(deployment, ""));
         }
+        notes.addAll(verdicts.troubles());
         List<String> lines = new ArrayList<>(table.lines());
         if (!notes.isEmpty()) {
             lines.add("");
             lines.addAll(notes);
         }
-        boolean hasTrouble = parts.stream().anyMatch(DeploymentDescription.Part::hasTrouble);
+        boolean hasTrouble = verdicts.hasTrouble() || parts.stream().anyMatch(DeploymentDescription.Part::hasTrouble);
         return new Result(
                 rows,
                 rows.isEmpty() ? List.of("no connectors") : lines,

@@ -1,0 +1,119 @@
+package dev.millrace.pipeline.verdict;
+
+import dev.millrace.connect.health.MirrorFigures;
+import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the causes in the status of one part. No clock and no I/O.
+ *
+ * @param mirror null unless it is one
+ * @param isLoading whether it is a source with an end that it has yet to reach
+ */
+record StageReader(
+        ConnectorPlan plan, StatusDetails details, @Nullable MirrorFigures mirror, boolean isLoading, long nowMs) {
+    /** Tasks measure their backlog every two seconds, and a file sink or a job may gather records for some more. */
+    static final long BEHIND_MS = 10_000;
+
+    /** @param lost the topics whose tables it finds no more */
+    Stage read(Set<String> inputs, Set<String> outputs, Set<String> lost) {
+        Map<String, Cause> causes = new HashMap<>();
+        if (mirror != null) {
+            mirror.phases().forEach((topic, phase) -> {
+                if (phase.equals(Phase.LOADING.label()) || phase.equals(Phase.WAITING.label())) {
+                    causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic));
+                }
+            });
+        }
+        Cause ofAll = state();
+        for (Problem letters : details.presentProblems()
+                .filter(problem -> problem.code() == Code.DEAD_LETTERS)
+                .toList()) {
+            var cause = new Cause(Verdict.INCOMPLETE, plan.name(), letters.code(), letters.toString());
+            Term table = letters.subject();
+            // Any result of a job may follow from any of its inputs.
+            if (table != null
+                    && details.type() != ConnectorType.JOB
+                    && (inputs.contains(table.name()) || outputs.contains(table.name()))) {
+                causes.put(table.name(), cause);
+            } else if (ofAll == null || Cause.WORST_FIRST.compare(cause, ofAll) < 0) {
+                ofAll = cause;
+            }
+        }
+        lost.forEach(topic -> causes.put(
+                topic,
+                cause(
+                        Verdict.STOPPED,
+                        Code.MISSING_TABLE,
+                        "finds no table for " + topic + "; restore it, or take it out of its sink")));
+        return new Stage(plan.name(), details.type() == ConnectorType.SINK, inputs, outputs, ofAll, causes, asOf());
+    }
+
+    private @Nullable Cause state() {
+        Trouble trouble = details.trouble();
+        if (trouble != null) {
+            return cause(Verdict.STOPPED, trouble.problem().code(), "is " + trouble.stateAndTime());
+        }
+        if (details.parts().anyMatch(part -> part.state() == RunState.FAILED)) {
+            return cause(Verdict.STOPPED, Code.OTHER, "has failed");
+        }
+        if (plan.target() != TargetState.RUNNING) {
+            return cause(Verdict.STOPPED, null, "is " + plan.target().name().toLowerCase(Locale.ROOT));
+        }
+        if (!hasStarted()) {
+            return cause(Verdict.LOADING, null, "has yet to start");
+        }
+        if (isLoading) {
+            return cause(Verdict.LOADING, null, "has yet to reach the end of its input");
+        }
+        // A comparison is as old as its pause, which the user has chosen.
+        boolean compares = mirror != null && mirror.phases().containsValue(Phase.COMPARED.label());
+        Long asOf = asOf();
+        return asOf == null || compares || nowMs - asOf <= BEHIND_MS
+                ? null
+                : cause(Verdict.BEHIND, null, "is " + (nowMs - asOf) / 1_000 + " s behind its input");
+    }
+
+    private boolean hasStarted() {
+        return details.tasks().size() >= plan.tasks().size()
+                && details.parts().allMatch(part -> {
+                    Activity.Job job = part.activity().job();
+                    return part.state() == RunState.RUNNING
+                            && part.activity().waitsFor().isEmpty()
+                            && (job == null || job.phase() == JobFigures.Phase.PROCESSING);
+                });
+    }
+
+    /** A task that has no worker can't tell that it falls behind. */
+    private @Nullable Long asOf() {
+        if (plan.target() == TargetState.STOPPED
+                || details.tasks().stream().anyMatch(task -> task.state() == RunState.UNASSIGNED)) {
+            return null;
+        }
+        long delayMs = mirror == null ? 0 : Objects.requireNonNullElse(mirror.delayMs(), 0L);
+        return details.tasks().stream()
+                .flatMap(task -> Stream.ofNullable(task.activity().flow().behindSince()))
+                .reduce(nowMs - delayMs, Math::min);
+    }
+
+    private Cause cause(Verdict verdict, @Nullable Code code, String words) {
+        return new Cause(verdict, plan.name(), code, plan.name() + " " + words);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.millrace.pipeline.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.rows.contract.problem.Code;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A mirror has the tables a and b, a job makes a view of a, and a sink writes all three. */
+class JudgeTest {
+    private final Map<String, Cause> causes = new HashMap<>();
+    private final Map<String, Map<String, Cause>> ofTopics = new HashMap<>();
+    private final Map<String, Long> times = new HashMap<>(Map.of("mirror", 90L, "job", 80L, "sink", 100L));
+    private Set<String> inputsOfJob = Set.of("a");
+    private Set<String> inputsOfSink = Set.of("a", "b", "view");
+
+    private Stage stage(String name, Set<String> inputs, Set<String> outputs) {
+        return new Stage(
+                name,
+                name.equals("sink"),
+                inputs,
+                outputs,
+                causes.get(name),
+                ofTopics.getOrDefault(name, Map.of()),
+                times.get(name));
+    }
+
+    private PipelineVerdict judge(String... own) {
+        List<Stage> all = List.of(
+                stage("mirror", Set.of(), Set.of("a", "b")),
+                stage("job", inputsOfJob, Set.of("view")),
+                stage("sink", inputsOfSink, Set.of()));
+        List<Stage> parts = new ArrayList<>(all);
+        parts.removeIf(part -> own.length > 0 && !List.of(own).contains(part.name()));
+        return PipelineVerdict.of("shop", new Judge(all).tablesOf(parts));
+    }
+
+    private List<String> tables(String... own) {
+        return judge(own).tables().stream()
+                .map(table -> table.name() + " " + table.verdict()
+                        + (table.cause() == null ? "" : " by " + table.cause().part())
+                        + (table.trouble() ? "!" : ""))
+                .toList();
+    }
+
+    private void give(String part, Verdict verdict, Code code) {
+        causes.put(part, new Cause(verdict, part, code, ""));
+    }
+
+    @Test
+    void a_table_is_as_old_as_the_oldest_part_on_its_way() {
+        assertThat(tables()).containsExactly("a current", "b current", "view current");
+        assertThat(judge().tables()).extracting(TableVerdict::asOf).containsExactly(90L, 90L, 80L);
+
+        times.remove("job");
+
+        assertThat(judge().tables()).extracting(TableVerdict::asOf).containsExactly(90L, 90L, null);
+    }
+
+    @Test
+    void a_failed_job_stops_only_its_view_and_the_pipeline_has_that_verdict() {
+        give("job", Verdict.STOPPED, Code.TABLE_MISMATCH);
+
+        assertThat(tables()).containsExactly("view stopped by job!", "a current", "b current");
+        assertThat(judge().verdict()).isEqualTo(Verdict.STOPPED);
+    }
+
+    @Test
+    void a_view_inherits_the_trouble_of_its_own_inputs_also_from_another_pipeline() {
+        var letters = new Cause(Verdict.INCOMPLETE, "mirror", Code.DEAD_LETTERS, "");
+        ofTopics.put("mirror", Map.of("a", letters));
+        assertThat(tables("sink"))
+                .containsExactly("a incomplete by mirror!", "view incomplete by mirror!", "b current");
+
+        ofTopics.put("mirror", Map.of("b", letters));
+        assertThat(tables("sink")).containsExactly("b incomplete by mirror!", "a current", "view current");
+    }
+
+    @Test
+    void the_cause_nearest_to_the_source_is_named_and_a_pause_hides_no_trouble() {
+        give("sink", Verdict.STOPPED, null);
+        assertThat(judge().trouble()).isFalse();
+
+        give("job", Verdict.INCOMPLETE, Code.DEAD_LETTERS);
+        assertThat(tables()).containsExactly("view incomplete by job!", "a stopped by sink", "b stopped by sink");
+
+        give("job", Verdict.STOPPED, Code.STALLED);
+        give("mirror", Verdict.STOPPED, Code.UNREACHABLE);
+        assertThat(tables()).allMatch(line -> line.endsWith("stopped by mirror!"));
+    }
+
+    @Test
+    void a_part_that_feeds_no_table_still_spoils_its_pipeline_and_may_read_itself() {
+        inputsOfJob = Set.of("a", "view");
+        give("job", Verdict.STOPPED, Code.BAD_ROW);
+        assertThat(tables()).contains("view stopped by job!");
+
+        inputsOfSink = Set.of("b");
+
+        assertThat(tables()).containsExactly("job stopped by job!", "b current");
+    }
+}
