@@ -168,6 +168,20 @@ class PipelinesTest extends BrowserCase {
         browser.awaitTextIn(node("topic:graph-malformed"), "1 dead letter");
     }
 
+    @Test
+    @Order(2)
+    void shows_a_table_as_incomplete_while_its_job_has_a_dead_letter() throws Exception {
+        browser.open(PAGE);
+        browser.awaitTextIn("table[aria-label=Tables]", "graph-tally", "Current");
+
+        server.send("graph-votes", "no vote");
+
+        browser.awaitTextIn("table[aria-label=Tables]", "Incomplete", "1 row of graph-votes is set aside");
+        browser.awaitText("graph-tally is incomplete");
+        server.millrace("dlq", "discard", "graph-copy", "--yes", "--url", server.url());
+        browser.awaitTextIn("table[aria-label=Tables]", "Current");
+    }
+
     private static void act(String verb) {
         browser.click(verb);
         browser.awaitTextIn("dialog", "millrace " + verb.toLowerCase(Locale.ROOT) + " --deployment graph");

@@ -17,6 +17,7 @@ import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.operations.cluster.Snapshot;
 import dev.millrace.operations.cluster.shared.SharedCluster;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the pipelines, their graphs and their views. Without a name, a route means the connectors that belong to no pipeline.
+ * Serves the pipelines, their graphs, tables and views. Without a name, a route means the connectors that belong to no pipeline.
  * An answer is empty while its first load is under way.
  */
 @Path("/console/api/pipelines")
@@ -82,6 +83,18 @@ public final class PipelinesResource {
                         page,
                         topics -> context.cluster().topics().rows(topics, deadline),
                         (topic, rejecters) -> counts().of(topic, rejecters, deadline)));
+    }
+
+    @GET
+    @Path("tables")
+    @Needs(HttpRole.LOOK)
+    public @Nullable Aged<List<TableVerdict>> tables(@QueryParam("name") @Nullable String name) {
+        // The page of a deleted pipeline gets its refusal from the graph.
+        return answer(SharedCluster.deadline(), all -> all.stream()
+                .filter(pipeline -> Objects.equals(pipeline.name(), name))
+                .flatMap(pipeline -> pipeline.tables().stream())
+                .filter(table -> table.table() != null)
+                .toList());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.millrace.console.graph;
 
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param local whether it has no history, as that of a run
  * @param parts in their {@link Part#ORDER}
  * @param views with their passwords
+ * @param tables the verdicts on its tables, the worst first
  */
-public record LivePipeline(@Nullable String name, boolean local, List<Part> parts, List<Pipeline.View> views) {
+public record LivePipeline(
+        @Nullable String name, boolean local, List<Part> parts, List<Pipeline.View> views, List<TableVerdict> tables) {
 
     /** Returns the pipeline with the messages of errors and warnings of these parts only. */
     public LivePipeline withMessagesOf(Predicate<Part> shown) {
@@ -23,7 +26,8 @@ public record LivePipeline(@Nullable String name, boolean local, List<Part> part
                 parts.stream()
                         .map(part -> shown.test(part) ? part : part.withoutMessages())
                         .toList(),
-                views);
+                views,
+                tables);
     }
 
     /** Leaves out the views. */

@@ -2,6 +2,7 @@ package dev.millrace.console.graph;
 
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.operations.connectors.Health;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param states the number of parts in each state
  * @param types the number of sources, sinks and jobs
  * @param troubles the first of the parts whose records don't get through
+ * @param worstTable null if it has no table, and all its parts are current
  * @param readPerSecond of its sources
  * @param writtenPerSecond of its sinks
  * @param lag of the parts whose lag is known; null without any
@@ -28,12 +30,14 @@ public record PipelineSummary(
         Map<Health.State, Long> states,
         Map<String, Long> types,
         List<Part> troubles,
+        @Nullable TableVerdict worstTable,
         double readPerSecond,
         double writtenPerSecond,
         @Nullable Long lag,
         long failedRecords) {
 
     public static final Comparator<PipelineSummary> WORST_FIRST = Comparator.comparing(PipelineSummary::state)
+            .thenComparing(summary -> summary.worstTable == null || !summary.worstTable.trouble())
             .thenComparing(PipelineSummary::name, Comparator.nullsLast(Comparator.naturalOrder()));
 
     private static final int TROUBLES_MAX = 3;
@@ -52,6 +56,7 @@ public record PipelineSummary(
                         .filter(part -> part.health().state().isTrouble())
                         .limit(TROUBLES_MAX)
                         .toList(),
+                pipeline.tables().stream().findFirst().orElse(null),
                 rate(parts, ConnectorType.SOURCE),
                 rate(parts, ConnectorType.SINK),
                 parts.stream()

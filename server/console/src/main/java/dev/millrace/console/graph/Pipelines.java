@@ -13,12 +13,15 @@ import dev.millrace.operations.connectors.Owners;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.plan.Outline;
+import dev.millrace.pipeline.verdict.TableVerdict;
+import dev.millrace.pipeline.verdict.Verdicts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,12 +52,20 @@ public final class Pipelines {
                 .map(Map::keySet)
                 .orElse(Set.of());
         Deadline groups = Deadline.after(GROUPS_WAIT);
+        Map<@Nullable String, List<TableVerdict>> tables = new HashMap<>();
+        Verdicts.of(worker.worker(), present, System.currentTimeMillis())
+                .forEach(verdict -> tables.put(verdict.name(), verdict.tables()));
         List<LivePipeline> pipelines = new ArrayList<>();
         for (Deployment deployment : present) {
             Outline outline = outline(deployment);
             List<Part> parts = parts(new PartReader(worker.worker(), deployment, outline, topics, wordings), groups);
             if (!parts.isEmpty()) {
-                pipelines.add(new LivePipeline(deployment.name(), deployment.local(), parts, outline.views()));
+                pipelines.add(new LivePipeline(
+                        deployment.name(),
+                        deployment.local(),
+                        parts,
+                        outline.views(),
+                        tables.getOrDefault(deployment.name(), List.of())));
             }
         }
         return pipelines;

@@ -48,7 +48,7 @@ class PipelineGraphTest {
 
     private PipelineGraph graph(String search, int page) {
         return PipelineGraph.of(
-                new LivePipeline("shop", false, parts, List.of()),
+                new LivePipeline("shop", false, parts, List.of(), List.of()),
                 search,
                 page,
                 names -> names.stream()

@@ -31,12 +31,23 @@ import { format, href } from '../../ui/index.js';
  */
 
 /**
+ * @typedef {object} TableVerdict
+ * @property {string} part its sink
+ * @property {string | null} table null for a part that feeds no table
+ * @property {'stopped' | 'incomplete' | 'loading' | 'behind' | 'current'} verdict
+ * @property {boolean} trouble whether it needs attention
+ * @property {{part: string, code: string | null, text: string} | null} cause
+ * @property {number | null} as_of the time of the source's state that it shows
+ */
+
+/**
  * @typedef {object} Summary
  * @property {string | null} name null for the connectors that belong to no pipeline
  * @property {string} state
  * @property {Record<string, number>} states
  * @property {Record<string, number | undefined>} types
  * @property {Part[]} troubles
+ * @property {TableVerdict | null} worstTable
  * @property {number} readPerSecond
  * @property {number} writtenPerSecond
  * @property {number | null} lag
@@ -63,11 +74,33 @@ const TONES = {
 /** @param {string} state */
 export const toneOf = state => TONES[state] ?? 'info';
 
+/** @type {Record<TableVerdict['verdict'], import('../../ui/badge.js').Tone>} */
+const VERDICT_TONES = { stopped: 'neutral', incomplete: 'bad', loading: 'info', behind: 'warn', current: 'good' };
+
 /**
- * Returns a pipeline's state, which is that of its worst part. It is paused or stopped only when no part runs.
+ * Returns the properties of a table's badge.
+ * @param {TableVerdict} table
+ */
+export const verdictOf = ({ verdict, trouble }) => ({ state: verdict, tone: trouble ? 'bad' : VERDICT_TONES[verdict] });
+
+/**
+ * Returns the properties of a pipeline's badge. It shows the worst part, and while all parts run, the worst table if that is not current.
+ * A pipeline is paused or stopped only when no part runs.
  * @param {Summary} summary
  */
-export const stateOf = ({ state, states }) => states.RUNNING && toneOf(state) === 'neutral' ? `PARTLY_${state}` : state;
+export function statusOf({ state, states, worstTable }) {
+  if (state === 'RUNNING' && worstTable && worstTable.verdict !== 'current') return verdictOf(worstTable);
+  return { state: states.RUNNING && toneOf(state) === 'neutral' ? `PARTLY_${state}` : state, tone: toneOf(state) };
+}
+
+/**
+ * Returns the worst table's trouble as a sentence, unless the failure of a part already explains it.
+ * @param {Summary} summary
+ */
+export function tableTrouble({ worstTable: table, troubles }) {
+  if (!table?.trouble || !table.cause || troubles.some(part => part.name === table.cause?.part)) return null;
+  return { subject: `${table.table ?? table.part} is ${table.verdict}`, text: table.cause.text, code: table.cause.code };
+}
 
 /** @param {string | null} [name] */
 export const titleOf = name => name ?? 'Connectors without a pipeline';

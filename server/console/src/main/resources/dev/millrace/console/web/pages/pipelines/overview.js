@@ -1,7 +1,7 @@
 import { Command, command, Empty, format, href, html, LocalTable, PageHeader, Status, useApi, useState } from '../../ui/index.js';
 import { troubleText } from '../connectors/shared.js';
 import { Current } from './current.js';
-import { partsOf, pipelineLink, stateOf, titleOf, toneOf } from './model.js';
+import { partsOf, pipelineLink, statusOf, tableTrouble, titleOf, toneOf } from './model.js';
 import PipelinePage from './pipeline.js';
 
 /** @typedef {import('./model.js').Summary} Summary */
@@ -9,7 +9,7 @@ import PipelinePage from './pipeline.js';
 /** @type {import('../../ui/table.js').Column<Summary>[]} */
 const COLUMNS = [
   { key: 'name', label: 'Pipeline', render: row => html`<a href=${pipelineLink(row.name)}>${titleOf(row.name)}</a>` },
-  { key: 'state', label: 'State', render: row => html`<${Status} state=${stateOf(row)} tone=${toneOf(row.state)} />` },
+  { key: 'state', label: 'State', render: row => html`<${Status} ...${statusOf(row)} />` },
   { key: 'types', label: 'Parts', secondary: true, class: 'muted', render: partsOf },
   { key: 'readPerSecond', label: 'Read', numeric: true, secondary: true, render: row => format.rate(row.readPerSecond) },
   { key: 'writtenPerSecond', label: 'Written', numeric: true, secondary: true, render: row => format.rate(row.writtenPerSecond) },
@@ -18,7 +18,10 @@ const COLUMNS = [
 ];
 
 /** @param {Summary} pipeline */
-function troubles({ name, troubles: parts }) {
+function troubles(pipeline) {
+  const { name, troubles: parts } = pipeline;
+  const table = tableTrouble(pipeline);
+  if (table && parts.length === 0) return html`<p class="truncate toned bad" title=${table.text}>${table.subject}: ${table.text}</p>`;
   return parts.length > 0 && parts.map(part => html`
     <p class="truncate" title=${part.health.cause}>
       <a href=${pipelineLink(name, { part: part.name })}>${part.label}</a>${': '}

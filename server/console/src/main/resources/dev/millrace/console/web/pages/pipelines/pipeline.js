@@ -6,9 +6,10 @@ import { Actions } from '../connectors/actions.js';
 import { History } from '../connectors/history.js';
 import { LastVerification, OperationButtons, RunningOperations } from '../operations/operations.js';
 import { Current } from './current.js';
-import { partsOf, stateOf, titleOf, toneOf } from './model.js';
+import { partsOf, statusOf, titleOf, toneOf } from './model.js';
 import { Panel } from './panel.js';
 import { PipelineGraph } from './pipeline-graph.js';
+import { Tables, TableTrouble } from './tables.js';
 import { View } from './view.js';
 
 await loadStyles(import.meta.resolve('./pipelines.css'));
@@ -68,10 +69,12 @@ function Live({ pipeline, search }) {
   const { summary, views } = pipeline;
   return html`
     <${Troubles} summary=${summary} />
+    <${TableTrouble} summary=${summary} />
     ${summary.name !== null && html`<${RunningOperations} name=${summary.name} />`}
     ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
     ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}
     <${Panel} pipeline=${pipeline} />
+    <${Tables} name=${summary.name} />
     ${summary.name !== null && html`
       <${LastVerification} name=${summary.name} actions=${html`<${OperationButtons} name=${summary.name} types=${Object.keys(summary.types)} />`} />`}
     ${views.length > 0 && missingRole('administer') ? html`
@@ -80,7 +83,7 @@ function Live({ pipeline, search }) {
 }
 
 /**
- * A pipeline as a live graph, with its views and its history.
+ * A pipeline as a live graph, with its tables, its views and its history.
  * @param {{name?: string | null, alone?: boolean, onDeleted?: () => void}} props without a name,
  *     the connectors that belong to no pipeline; alone if there is no other
  */
@@ -96,7 +99,7 @@ export default function PipelinePage({ name = null, alone, onDeleted = () => nav
     return html`
       <${PageHeader} title=${titleOf(name)} crumbs=${crumbs}
           subtitle=${html`<${Figures} summary=${summary} />`}
-          status=${html`<${Status} state=${stateOf(summary)} tone=${toneOf(summary.state)} />`}>
+          status=${html`<${Status} ...${statusOf(summary)} />`}>
         ${name !== null && html`<${Actions} kind="pipeline" name=${name} parts=${members} ofRun=${local} onDeleted=${onDeleted} />`}
       <//>
       ${name === null || local ? live() : html`
