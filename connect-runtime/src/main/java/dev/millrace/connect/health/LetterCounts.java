@@ -2,7 +2,7 @@ package dev.millrace.connect.health;
 
 /**
  * Decides when the dead letters of one connector are counted: at first, for a while after a record has failed, and as long as some are pending.
- * So a healthy connector costs nothing. One thread.
+ * Otherwise they are counted rarely, for a task that has ended before it could tell of its failed record. One thread.
  */
 public final class LetterCounts {
     /** A letter shows only after its transaction, which may be as long as a commit's interval. */
@@ -10,6 +10,7 @@ public final class LetterCounts {
 
     static final long PAUSE_MS_MIN = 3_000;
     static final long PAUSE_AFTER_FAILURE_MS = 30_000;
+    static final long PAUSE_MS_MAX = 600_000;
     private static final int PAUSE_PER_WORK = 20;
 
     private long failedRecords;
@@ -23,7 +24,7 @@ public final class LetterCounts {
             failedRecords = failed;
             watchedUntilMs = nowMs + COMMIT_MS_MAX;
         }
-        return nowMs >= nextMs && (mayHavePending || nowMs < watchedUntilMs);
+        return nowMs >= nextMs && (mayHavePending || nowMs < watchedUntilMs || nowMs - nextMs >= PAUSE_MS_MAX);
     }
 
     public void onCounted(boolean hasPending, long startMs, long nowMs) {

@@ -8,11 +8,12 @@ class LetterCountsTest {
     private final LetterCounts counts = new LetterCounts();
 
     @Test
-    void a_healthy_connector_is_counted_once() {
+    void a_healthy_connector_is_counted_rarely() {
         assertThat(counts.isDue(0, 0)).isTrue();
         counts.onCounted(false, 0, 10);
 
-        assertThat(counts.isDue(0, 3_600_000)).isFalse();
+        assertThat(counts.isDue(0, LetterCounts.PAUSE_MS_MAX)).isFalse();
+        assertThat(counts.isDue(0, 2 * LetterCounts.PAUSE_MS_MAX)).isTrue();
     }
 
     @Test
