@@ -119,7 +119,7 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
     /** Shows this as a warning of the connector or task whose thread calls, and logs it in the name of the calling class. */
     public void raise() {
         String caller = StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .filter(name -> !name.startsWith(Problem.class.getPackageName()))
+                .filter(name -> !name.startsWith(Problem.class.getPackageName()) && !name.startsWith("java."))
                 .findFirst()
                 .orElse(""));
         WarningListener.OF_THREAD.get().onRaised(asWarning(), LoggerFactory.getLogger(caller));

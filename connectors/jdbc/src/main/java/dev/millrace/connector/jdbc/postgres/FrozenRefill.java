@@ -25,7 +25,7 @@ record FrozenRefill(PostgresEngine engine, Handle handle) {
     private static final List<Integer> LOCK_WAITS_MS = List.of(50, 50, 50, 50, 200, 200, 200, 200, 400, 400, 4_000);
 
     void run(List<Refill> refills) throws SQLException {
-        DependentViews views = lock(new ArrayList<>(refills));
+        DependentObjects views = lock(new ArrayList<>(refills));
         for (Refill refill : refills) {
             // TRUNCATE refuses even an empty table if a foreign key refers to it.
             new RefillAlteration(engine, handle, refill)
@@ -41,12 +41,12 @@ record FrozenRefill(PostgresEngine engine, Handle handle) {
         }
     }
 
-    private DependentViews lock(List<Refill> refills) throws SQLException {
+    private DependentObjects lock(List<Refill> refills) throws SQLException {
         Savepoint unlocked = handle.getConnection().setSavepoint();
         for (Iterator<Integer> waitsMs = LOCK_WAITS_MS.iterator(); ; Collections.reverse(refills)) {
             try {
                 Engine.execute(handle, "SET LOCAL lock_timeout = " + waitsMs.next());
-                var views = new DependentViews(handle);
+                var views = new DependentObjects(handle);
                 for (Refill refill : refills) {
                     refill.made().stream()
                             .filter(column ->

@@ -201,7 +201,7 @@ final class PostgresEngine extends PostgresCatalog {
                         .mapTo(String.class)
                         .findFirst();
         flag.ifPresent(old -> execute(handle, alter + " DROP DEFAULT"));
-        var views = new DependentViews(handle);
+        var views = new DependentObjects(handle);
         views.drop(dialect.quote(table), column.name());
         execute(handle, alter + " TYPE " + type + using);
         views.restore();

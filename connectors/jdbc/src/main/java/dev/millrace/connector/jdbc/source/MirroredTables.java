@@ -49,7 +49,6 @@ final class MirroredTables {
     private boolean isFirst = true;
 
     private final ReadingHold<MirroredTable> hold = new ReadingHold<>();
-    private boolean heldAll;
 
     MirroredTables(
             SourceConfig config, Relations relations, ChangeLog log, LogBatches out, OffsetStorageReader offsets) {
@@ -75,13 +74,13 @@ final class MirroredTables {
         List<MirroredTable> found =
                 all().stream().filter(MirroredTable::isOutdated).toList();
         Set<MirroredTable> inUse = found.stream().filter(table -> !table.isNew).collect(Collectors.toSet());
+        boolean wasGivenUp = hold.isGivenUp();
         boolean holdsAll = hold.holds(inUse, nowMs);
-        if (heldAll && !holdsAll && !inUse.isEmpty()) {
+        if (hold.isGivenUp() && !wasGivenUp) {
             Code.INCOMPLETE_TARGET.warn(
                     "Tables are altered faster than they can be read again, so the others go on without them. Readers may see states"
                             + " that the source never had, until those changes pause.");
         }
-        heldAll = holdsAll;
         return new SourceEvent.Outdated(found.stream().map(MirroredTable::topic).collect(Collectors.toSet()), holdsAll);
     }
 

@@ -21,6 +21,11 @@ final class ReadingHold<T> {
     private long sinceMs;
     private boolean isGivenUp;
 
+    /** Returns whether the others have stopped waiting, until the changes pause. */
+    boolean isGivenUp() {
+        return isGivenUp;
+    }
+
     /** Takes the tables that lack a reading, and returns whether the others wait for them. */
     boolean holds(Set<T> outdated, long nowMs) {
         if (outdated.isEmpty() || awaited.isEmpty()) {

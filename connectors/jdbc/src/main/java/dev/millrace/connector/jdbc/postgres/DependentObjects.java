@@ -15,7 +15,7 @@ import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 
 /** Drops the views, policies and triggers that keep columns from changing, and creates them again in the same transaction, with all that belongs to them. */
-final class DependentViews {
+final class DependentObjects {
     /** Lists each view after those that it reads. A materialized one would lose its rows, so DROP VIEW is left to refuse it. */
     private static final String VIEWS = """
         WITH RECURSIVE reads AS (
@@ -72,7 +72,7 @@ final class DependentViews {
     /** By their names in DROP, the statements that create policies and triggers. */
     private final Map<String, String> attachments = new LinkedHashMap<>();
 
-    DependentViews(Handle handle) {
+    DependentObjects(Handle handle) {
         this.handle = handle;
     }
 
