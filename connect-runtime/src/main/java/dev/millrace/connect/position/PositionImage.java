@@ -28,6 +28,9 @@ public final class PositionImage {
 
         /** Returns whether it is failed, paused or stopped. */
         boolean isHalted(String connector);
+
+        /** Returns whether an operation has stopped it, and is going to start it again. */
+        boolean isSuspended(String connector);
     }
 
     /** The note by which a mirror tells whether its topics may have a part of a transaction or of a comparison. */
@@ -175,8 +178,9 @@ public final class PositionImage {
     }
 
     /** A halted mirror stays at its last position, and so holds nothing up. */
+    /** An operation stops a job together with its sinks. Those must not leave its views behind in their last moments. */
     boolean isHaltedJob(WriterHistory writer) {
-        return !writer.isMirror() && deployed.isHalted(writer.name);
+        return !writer.isMirror() && deployed.isHalted(writer.name) && !deployed.isSuspended(writer.name);
     }
 
     /**

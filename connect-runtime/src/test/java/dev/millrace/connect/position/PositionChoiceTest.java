@@ -108,6 +108,16 @@ class PositionChoiceTest {
     }
 
     @Test
+    void tables_stay_with_the_views_of_a_job_that_an_operation_has_stopped() {
+        load();
+        log.halted.add("totals");
+        log.suspended.add("totals");
+        shop.commit("orders");
+
+        assertThat(newest("orders", "totals")).containsExactly(1L, 1L);
+    }
+
+    @Test
     void records_of_others_pass_a_halted_mirror_unless_it_has_left_a_transaction_unfinished() {
         load();
         assertThat(standIn(shop, "orders", 2)).isEqualTo(1);

@@ -20,6 +20,7 @@ final class TestPositions implements PositionImage.Deployed {
     }
 
     final Set<String> halted = new HashSet<>();
+    final Set<String> suspended = new HashSet<>();
     final Set<String> loading = new HashSet<>();
     final Set<String> deleted = new HashSet<>();
     final Map<TopicPartition, Long> ends = new HashMap<>();
@@ -108,5 +109,10 @@ final class TestPositions implements PositionImage.Deployed {
     @Override
     public boolean isHalted(String connector) {
         return halted.contains(connector);
+    }
+
+    @Override
+    public boolean isSuspended(String connector) {
+        return suspended.contains(connector);
     }
 }

@@ -63,6 +63,11 @@ public final class PositionStore implements StorageLog.Reader {
         }
 
         @Override
+        public boolean isSuspended(String connector) {
+            return plan.image().suspended().containsKey(connector);
+        }
+
+        @Override
         public boolean allWorkersHavePositions() {
             return workerId == null || workers.get().stream().allMatch(worker -> image.hasNote(WORKERS, worker));
         }
