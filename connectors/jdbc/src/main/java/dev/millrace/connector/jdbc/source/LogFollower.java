@@ -319,7 +319,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (readings.holdsLog() || !mark.getAsBoolean()) {
             return;
         }
-        if (!isLoaded && tables.all().stream().allMatch(table -> hasAllRows(table) || table.failures > 0)) {
+        if (!isLoaded && tables.all().stream().noneMatch(this::isAwaited)) {
             isLoaded = true;
             setMark();
             return;
@@ -333,6 +333,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             hasCaughtUp = true;
             emit(new SourceEvent.CaughtUp());
         }
+    }
+
+    private boolean isAwaited(MirroredTable table) {
+        return !hasAllRows(table) && table.failures == 0 && !tables.isLeftBehind(table);
     }
 
     private static boolean hasAllRows(MirroredTable table) {

@@ -90,7 +90,9 @@ final class MirroredTable {
     boolean isNew;
 
     boolean hasBeenRead;
-    long dueAtMs;
+
+    /** The time of its next reading; {@link Long#MIN_VALUE} until it has joined their queue. */
+    long dueAtMs = Long.MIN_VALUE;
 
     MirroredTable(ScanPlanner planner, SourceRelation source, UnaryOperator<Schema> described, TableVersion version) {
         Relation relation = planner.relation();

@@ -84,6 +84,11 @@ final class MirroredTables {
         return new SourceEvent.Outdated(found.stream().map(MirroredTable::topic).collect(Collectors.toSet()), holdsAll);
     }
 
+    /** Returns whether the other tables go on without this one, since alterations leave no gap for their readings. */
+    boolean isLeftBehind(MirroredTable table) {
+        return hold.isGivenUp() && table.isOutdated();
+    }
+
     /** Has tables described again, whose versions may have changed and changed back. */
     void doubt(List<MirroredTable> outdated) {
         doubted = outdated;

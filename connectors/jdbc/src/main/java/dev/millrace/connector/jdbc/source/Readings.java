@@ -143,6 +143,8 @@ final class Readings {
         List<MirroredTable> unequal = tables.all().stream()
                 .filter(table -> table.state != State.EQUAL)
                 .toList();
+        // A table that is altered again and again must not always come first.
+        unequal.stream().filter(table -> table.dueAtMs == Long.MIN_VALUE).forEach(table -> table.dueAtMs = nowMs);
         Optional<MirroredTable> unloaded =
                 unequal.stream().filter(table -> table.state == State.UNLOADED).findFirst();
         holdsLog = unloaded.isPresent();
