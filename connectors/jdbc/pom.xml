@@ -13,6 +13,11 @@
   <artifactId>millrace-connector-jdbc</artifactId>
   <name>Millrace :: connectors :: jdbc</name>
 
+  <properties>
+    <!-- Most later modules wait for this one, whose tests often wait for their databases. -->
+    <forkCount>${test.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
