@@ -114,7 +114,7 @@ public final class Verdicts {
         outputs.addAll(mirrored(name));
         Set<String> inputs = new HashSet<>(part.wiring().inputs());
         Subscriber reader = part.reader();
-        // A pattern stands for the tables that there are, so a dropped one is no longer wanted.
+        // A pattern selects the present tables only, so it misses no dropped one.
         inputs.removeIf(topic ->
                 lost.contains(topic) && (reader == null || !reader.topics().contains(topic)));
         MirrorFigures mirror = worker.statuses().mirror(name);

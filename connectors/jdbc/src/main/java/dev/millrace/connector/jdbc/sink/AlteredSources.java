@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a step whole in which a mirrored table changes. The mirror sends all rows again after a new key or type, so the rows before a topic's last
- * change are left out. A wider type is given to the table itself if it has a key. Any other change fills one of the {@link ShadowTables}.
+ * change are left out. A table with a key takes a wider type in place. Any other change fills one of the {@link ShadowTables}.
  * Task's thread only.
  */
 final class AlteredSources {
