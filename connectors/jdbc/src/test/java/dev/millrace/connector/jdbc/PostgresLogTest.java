@@ -260,6 +260,33 @@ class PostgresLogTest extends LogFixture {
                 "insert into t values (1, 'a')");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "truncate one",
+                "drop table one",
+                "alter table t add c int default 7",
+                "alter table t alter v type text using upper(v)",
+                "create table p (like t); insert into p values (2, 'b'); alter table t attach partition p default",
+                "drop table t; create table t (id int primary key, v text)",
+                "alter type mood rename value 'sad' to 'blue'"
+            })
+    void the_batch_of_a_transaction_tells_of_its_changes_that_the_log_lacks(String change) {
+        partitionTable();
+        sql(
+                "create type mood as enum ('sad')",
+                "alter table t add m mood",
+                "create table u (id int primary key, v text)");
+        run();
+        sql("insert into u values (8, 'x')");
+        until("8=x");
+
+        sql(change + "; insert into u values (9, 'y')");
+
+        assertThat(until("9=y"))
+                .anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
+    }
+
     @Test
     void a_new_partition_is_no_reason_to_read_the_others() {
         partitionTable();

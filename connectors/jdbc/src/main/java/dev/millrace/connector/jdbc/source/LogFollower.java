@@ -202,6 +202,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         long nowMs = clock.millis();
         if (isWhole && (nowMs >= readingStepAtMs || readings.holdsLog())) {
             readingStepAtMs = nowMs + READING_STEP_MS;
+            refreshIfAltered();
             readings.step(nowMs);
             status.workerIsBusy = readings.isComparing();
             status.behindSinceMs = readings.behindSinceMs();
@@ -221,6 +222,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             take(event, nowMs);
         }
         if (batches.isFull(isWhole) || (isWhole && isDue(nowMs - sentAtMs, event == null))) {
+            refreshIfAltered();
             flush();
         } else if (event == null && isWhole && !batches.isEmpty()) {
             outlet.queue().awaitWorker(1); // The changes that come meanwhile join this batch, and share its commit.
@@ -352,6 +354,13 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
         long nowMs = clock.millis();
         checkAtMs = nowMs + Math.min(CHECK_PAUSE_MS_MAX, Math.max(CHECK_MS, CHECK_PAUSE_PER_WORK * (nowMs - startMs)));
+    }
+
+    /** Precedes the end of each batch, which would otherwise become a position without the changes that the log lacks. */
+    private void refreshIfAltered() throws SQLException, InterruptedException {
+        if (isWhole && log.mayHaveNewVersions()) {
+            refresh();
+        }
     }
 
     @Override

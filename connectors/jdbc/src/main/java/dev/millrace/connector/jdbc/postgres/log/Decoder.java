@@ -31,6 +31,7 @@ final class Decoder {
     private final Publication publication;
     private final BaseStatement driver;
     private final Lookups lookups;
+    private final CatalogWatch catalog;
     private final InexactRows inexact = new InexactRows();
     private final Map<Integer, Message.Layout> layouts = new HashMap<>();
     private final Map<Integer, LoggedTable> followed = new HashMap<>();
@@ -65,12 +66,17 @@ final class Decoder {
                 .createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY)
                 .unwrap(BaseStatement.class);
         this.lookups = new Lookups(sql);
+        this.catalog = new CatalogWatch(new Queries(sql.connection()));
         this.lsn = lsn;
         this.taken = taken;
     }
 
     long lsn() {
         return lsn;
+    }
+
+    CatalogWatch catalog() {
+        return catalog;
     }
 
     long taken() {
@@ -114,6 +120,7 @@ final class Decoder {
             return null;
         }
         if (message instanceof Message.Commit commit) {
+            catalog.onCommit(xid);
             isInTransaction = false;
             taken = 0;
             seen = 0;

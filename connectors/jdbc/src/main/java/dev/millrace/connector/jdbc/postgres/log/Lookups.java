@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Reads the values that logged rows lack from their table. A later transaction may have changed or deleted such a row, and its own
@@ -122,17 +121,10 @@ final class Lookups {
         wanted.row.absent().clear();
     }
 
-    /** The log has a transaction before queries see it, for long if the server waits for a synchronous standby. */
     private void awaitVisible(List<Wanted> wanted) throws SQLException, InterruptedException {
         for (int polls = 0; polls < VISIBLE_POLLS_MAX; polls++) {
-            List<Integer> ids = Pattern.compile("[:,]")
-                    .splitAsStream(sql.value("SELECT CAST(pg_current_snapshot() AS text)"))
-                    .map(id -> (int) Long.parseLong(id))
-                    .toList();
-            int firstUnseen = ids.get(1);
-            List<Integer> running = ids.subList(2, ids.size());
-            // Ids wrap around.
-            if (wanted.stream().allMatch(each -> each.xid - firstUnseen < 0 && !running.contains(each.xid))) {
+            var visible = VisibleTransactions.parse(sql.value("SELECT " + VisibleTransactions.SQL));
+            if (wanted.stream().allMatch(each -> visible.include(each.xid))) {
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(VISIBLE_POLL_MS);

@@ -162,6 +162,11 @@ public final class PostgresLog implements ChangeLog {
         return session().publication().hasOnlyNewPartitions(table, isFormer);
     }
 
+    @Override
+    public boolean mayHaveNewVersions() throws SQLException, InterruptedException {
+        return decoder().catalog().hasChanged();
+    }
+
     private void requireSamePublication() throws SQLException {
         if (decoder != null
                 && !publicationVersion.equals(session().publication().version())) {

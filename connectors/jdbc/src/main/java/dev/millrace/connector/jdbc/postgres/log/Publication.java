@@ -203,7 +203,7 @@ final class Publication {
 
     /** Without a new transaction, the catalog is the same. */
     private void read() throws SQLException {
-        String present = sql.value("SELECT CAST(pg_current_snapshot() AS text)");
+        String present = sql.value("SELECT " + VisibleTransactions.SQL);
         if (!present.equals(snapshot)) {
             tables = sql.rows(TABLES, TableVersion.NO_KEY, name).stream()
                     .collect(Collectors.toMap(

@@ -38,6 +38,14 @@ public interface ChangeLog extends AutoCloseable {
      */
     boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) throws SQLException;
 
+    /**
+     * Returns whether the transactions since the last call may have changed the {@link #versions} without an event. Called for each batch of
+     * changes. A log that has the statements themselves needs no such check.
+     */
+    default boolean mayHaveNewVersions() throws SQLException, InterruptedException {
+        return false;
+    }
+
     /** Makes the server log these tables, as far as that is safe. Called again after each change of the {@link #versions}. */
     void select(Set<TableName> tables) throws SQLException;
 
