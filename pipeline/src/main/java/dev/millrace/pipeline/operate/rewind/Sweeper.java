@@ -5,13 +5,17 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats the {@link Sweep} of each sink, on the first worker of a group. Rounds are frequent after a start or rollout, and then become rare. */
+/**
+ * Repeats the {@link Sweep} of each sink, on the first worker of a group. Rounds are frequent after a start, a rollout or a mirror's load. They are
+ * rare at other times, also during a load, which a sink commits only at its end.
+ */
 public final class Sweeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
@@ -60,13 +64,16 @@ public final class Sweeper implements AutoCloseable {
 
     private void loop() {
         long version = -1;
+        long changedTick = 0;
         try {
             RunningWorker running = worker.worker();
-            for (long ticks = 0; !closed.await(TICK_MS, TimeUnit.MILLISECONDS); ticks++) {
+            for (long tick = 1; !closed.await(TICK_MS, TimeUnit.MILLISECONDS); tick++) {
                 long latest = running.storage().plan().image().version();
-                ticks = latest == version ? ticks : 0;
+                boolean isLoading = isAnyMirrorLoading(running);
+                changedTick = isLoading || latest != version ? tick : changedTick;
                 version = latest;
-                if (running.isFirst() && (ticks < TICKS_PER_ROUND_MAX || ticks % TICKS_PER_ROUND_MAX == 0)) {
+                boolean followsChange = !isLoading && tick - changedTick < TICKS_PER_ROUND_MAX;
+                if (running.isFirst() && (followsChange || tick % TICKS_PER_ROUND_MAX == 0)) {
                     round(true);
                 }
             }
@@ -75,6 +82,13 @@ public final class Sweeper implements AutoCloseable {
         } catch (RequestRefusedException stopping) {
             LOG.debug("Sweeps end with their worker: reason={}", stopping.getMessage());
         }
+    }
+
+    private static boolean isAnyMirrorLoading(RunningWorker running) {
+        return running.storage().plan().image().connectors().keySet().stream()
+                .map(running.statuses()::mirror)
+                .anyMatch(mirror ->
+                        mirror != null && !mirror.halted() && mirror.phases().containsValue(Phase.LOADING.label()));
     }
 
     private void round(boolean isLive) throws InterruptedException {
