@@ -397,7 +397,8 @@ public final class Database implements AutoCloseable {
         SQLException failure = cause(e);
         FailureKind kind = failure == null ? FailureKind.OTHER : dialect().kindOf(failure);
         boolean passes = failure instanceof SQLTransientException || failure instanceof SQLRecoverableException;
-        return passes && !kind.isTransient() ? FailureKind.TRANSIENT : kind;
+        // A driver may use those classes for any SQLSTATE that it does not know, such as that of a trigger.
+        return passes && !kind.isTransient() && !kind.isOfRecord() ? FailureKind.TRANSIENT : kind;
     }
 
     /** Returns whether a retry may help. */
