@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -51,5 +52,27 @@ class MariaDbMirrorSinkTest extends MirrorSinkSuite {
         assertThatThrownBy(this::step).hasMessageContaining("t stay");
         assertThat(rows("select * from t")).containsExactly("1 5 5");
         assertThat(rows("show tables like '%copy'")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"new.n = 2", "true"})
+    void a_table_stays_as_it_was_while_a_trigger_refuses_a_row(String condition) {
+        source("id int primary key, n int, v int default 3, gone int not null", "(1, 1, 5, 5)");
+        write();
+        target("""
+                alter table t add twice int as (2 * n), add unique pair (n, gone), add index by_v (v);
+                create trigger picky before insert on t for each row if %s then signal sqlstate '45000'; end if
+                """.formatted(condition));
+        List<String> definition = rows("show create table t");
+        retire();
+        source("code varchar(9) primary key, v date, n int", "('a', '2020-01-06', 1), ('b', null, 2)");
+
+        assertThatThrownBy(this::step).hasMessageContaining("t stay");
+
+        assertThat(rows("select * from t")).containsExactly("1 1 5 5 2");
+        assertThat(rows("show create table t")).isEqualTo(definition);
+        target("drop trigger picky");
+        write();
+        assertThat(rows("select * from t order by n")).containsExactly("a 2020-01-06 1 2", "b null 2 4");
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -413,6 +414,46 @@ final class MySqlEngine extends Engine {
         String check = clauses.getOrDefault("CHECK", ""); // MariaDB wants it last.
         return String.join(
                 " ", item.substring(0, item.length() - check.length()), comment.replace(MySqlTypes.TRIMMED, ""), check);
+    }
+
+    /** Returns the definitions of a table's columns, indexes and constraints. */
+    List<String> items(Handle handle, TableName table) {
+        return show(handle, table).items();
+    }
+
+    /** Gives an empty table its earlier {@link #items} back, after a change of its columns and indexes. */
+    void redefine(Handle handle, TableName table, List<String> earlier) {
+        List<String> present = items(handle, table);
+        if (present.equals(earlier)) {
+            return;
+        }
+        Map<String, String> surplus = new HashMap<>();
+        present.forEach(item -> surplus.put(designation(item), item));
+        var changes = new StringJoiner(", ", "ALTER TABLE " + dialect.quote(table) + " ", "");
+        String place = " FIRST";
+        for (String item : earlier) {
+            Token first = SqlTokens.of(item, syntax).get(0);
+            if (!KEYS.contains(first.text())) {
+                changes.add((surplus.remove(designation(item)) == null ? "ADD " : "MODIFY ") + item + place);
+                place = " AFTER " + first.text();
+            } else if (!surplus.remove(designation(item), item)) {
+                changes.add("ADD " + item);
+            }
+        }
+        surplus.keySet().forEach(designation -> changes.add("DROP " + designation));
+        execute(handle, changes.toString());
+    }
+
+    /** Returns the words by which DROP names an item, such as {@code KEY `by_mail`}. */
+    private String designation(String item) {
+        List<Token> tokens = SqlTokens.of(item, syntax);
+        return switch (tokens.get(0).text()) {
+            case "PRIMARY", "KEY", "CONSTRAINT" ->
+                item.substring(0, tokens.get(1).end());
+            case "UNIQUE", "FULLTEXT", "SPATIAL", "VECTOR" ->
+                "KEY " + tokens.get(2).text();
+            default -> tokens.get(0).text();
+        };
     }
 
     /** Returns a table's foreign keys, as clauses without their names. */

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fills an altered copy of each table, which has its indexes, and swaps their names at once. Triggers and foreign keys would stay with the old table.
- * With those, the copy only proves that the change works, which is then made in place while readers wait. That needs the proof, since ALTER TABLE
- * commits the deletion of the old rows.
+ * With those, the copy only proves that the change works, which is then made in place, with a {@link TableBackup}.
  */
 record RenamingRefill(MySqlEngine engine, Handle handle) {
     /** New readers queue behind a statement that waits for an open transaction, by default for a day or more. */
@@ -48,9 +47,9 @@ record RenamingRefill(MySqlEngine engine, Handle handle) {
     private void run(Refill refill) {
         TableName name = refill.table();
         TableName copy = TableName.in(name.schema(), refill.shadow().table() + "_copy");
-        String old = quote(TableName.in(name.schema(), refill.shadow().table() + "_old"));
+        TableName old = TableName.in(name.schema(), refill.shadow().table() + "_old");
         String table = quote(name);
-        String cleanUp = "DROP TABLE IF EXISTS " + quote(copy) + ", " + old;
+        String cleanUp = "DROP TABLE IF EXISTS " + quote(copy) + ", " + quote(old);
         refill.dropped().forEach(column -> requireNoTrigger(name, column));
         execute(cleanUp);
         try {
@@ -58,14 +57,9 @@ record RenamingRefill(MySqlEngine engine, Handle handle) {
             engine.foreignKeys(handle, name).forEach(key -> execute("ALTER TABLE " + quote(copy) + " ADD " + key));
             alterAndFill(refill, copy);
             if (texts(ATTACHMENTS, name.schema(), name.table()).isEmpty()) {
-                execute("RENAME TABLE %s TO %s, %s TO %1$s".formatted(table, old, quote(copy)));
+                execute("RENAME TABLE %s TO %s, %s TO %1$s".formatted(table, quote(old), quote(copy)));
             } else {
-                execute("LOCK TABLES " + table + " WRITE, " + quote(refill.shadow()) + " READ");
-                try {
-                    alterAndFill(refill, name);
-                } finally {
-                    execute("UNLOCK TABLES");
-                }
+                new TableBackup(engine, handle, refill, old).guard(() -> alterAndFill(refill, name));
             }
         } finally {
             execute(cleanUp);
