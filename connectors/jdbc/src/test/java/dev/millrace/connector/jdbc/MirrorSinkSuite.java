@@ -342,6 +342,26 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_refilled_column_keeps_its_not_null_until_a_row_has_no_value() {
+        source("id int primary key, n int, v int, gone int", "(1, 1, 5, 5)");
+        write();
+        String change = kind == TestDatabase.MARIADB ? "modify %s int not null" : "alter column %s set not null";
+        List.of("n", "v").forEach(column -> target("alter table t " + change.formatted(column)));
+        retire();
+        source("code int primary key, id int, n int, v int", "(1, 1, 1, null)");
+
+        step();
+
+        assertThatThrownBy(() -> target("insert into t (code, id, n, v) values (2, 2, null, 2)"))
+                .hasMessageMatching("(?is).*(not.null|null not allowed|cannot be null).*");
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.contains("allows null from here on"));
+        target("insert into t (code, n) values (2, 2)");
+        source("code int primary key, id int, n int, v int", "(1, 1, null, null)");
+        step();
+        assertThat(rows("select n from t order by code")).containsExactly("null", "2");
+    }
+
+    @Test
     void an_index_goes_with_any_of_its_columns() {
         assumeTrue(kind != TestDatabase.H2, "H2 has no indexes on expressions");
         source("id int primary key, n int, gone int", "(1, 1, 5)");

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
  * A table that takes the columns, key and rows of its shadow. The columns that the user has added or changed stay as they are.
  *
  * @param made the table's columns that are as the sink has made them
+ * @param keptRequired the table's columns that stay NOT NULL, although the shadow's allow null
  * @param keyIndexes the table's indexes that stand for its old key
  * @param key the shadow's primary key
  */
@@ -19,6 +20,7 @@ public record Refill(
         TableName table,
         Map<String, TableColumn> present,
         Set<String> made,
+        Set<String> keptRequired,
         List<String> keyIndexes,
         TableName shadow,
         Map<String, TableColumn> wanted,

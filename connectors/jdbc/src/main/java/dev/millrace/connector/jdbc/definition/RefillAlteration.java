@@ -66,7 +66,8 @@ public record RefillAlteration(Engine engine, Handle handle, Refill refill) {
         if ((retypes || refill.adds(column.name())) && !column.defaultValue().isEmpty()) {
             alterColumn(column, "SET" + engine.defaultClause(column.defaultValue()));
         }
-        alterColumn(column, column.required() ? "SET NOT NULL" : "DROP NOT NULL");
+        boolean isRequired = column.required() || refill.keptRequired().contains(column.name());
+        alterColumn(column, isRequired ? "SET NOT NULL" : "DROP NOT NULL");
     }
 
     private void alterTable(String change) {

@@ -57,9 +57,10 @@ public abstract class ScriptedEngine extends Engine {
         List<String> old = script(handle, refill.table());
         String shadow = script(handle, refill.shadow()).get(0);
         List<String> items = new ArrayList<>(SqlTokens.items(lists(shadow).get(0), syntax));
+        items.replaceAll(item -> refill.keptRequired().contains(nameOf(item)) ? item + " NOT NULL" : item);
         List<String> ofUser = SqlTokens.items(lists(old.get(0)).get(0), syntax).stream()
                 .filter(item -> {
-                    String name = SqlTokens.of(item, syntax).get(0).name();
+                    String name = nameOf(item);
                     return !refill.adds(name)
                             && !refill.made().contains(name)
                             && !refill.wanted().containsKey(name);
@@ -82,6 +83,10 @@ public abstract class ScriptedEngine extends Engine {
             }
         }
         execute(handle, refill.copy(dialect, refill.table(), ""));
+    }
+
+    private String nameOf(String item) {
+        return SqlTokens.of(item, syntax).get(0).name();
     }
 
     /** Returns whether an index's columns, expressions or condition have one of these columns. */

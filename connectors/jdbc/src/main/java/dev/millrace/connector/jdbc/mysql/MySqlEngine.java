@@ -402,10 +402,15 @@ final class MySqlEngine extends Engine {
         new RenamingRefill(this, handle).run(refills);
     }
 
-    /** Returns the definition of a shadow's column, with the comment that the table has for it. */
+    /** Returns the definition of a shadow's column, with the comment and NOT NULL that it keeps from the table. */
     String refilled(Handle handle, Refill refill, String column) {
         String item = shown(handle, refill.shadow(), column);
         Map<String, String> clauses = clauses(item, SqlTokens.of(item, syntax));
+        if (refill.keptRequired().contains(column)) {
+            String rest = joined(clauses, "DEFAULT", "ON", "INVISIBLE", "COMMENT", "CHECK");
+            String type = joined(clauses, "", "CHARACTER", "COLLATE");
+            item = String.join(" ", dialect.quote(column), type, "NOT NULL", rest.replaceFirst("^DEFAULT NULL\\b", ""));
+        }
         if (refill.adds(column) || clauses.containsKey("COMMENT")) {
             return item;
         }

@@ -12,6 +12,7 @@ import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,10 +200,30 @@ public final class ShadowTables {
                 name,
                 table.columns(),
                 made,
+                keptRequired(table, shadow),
                 new KeyIndexes(database).own(table).toList(),
                 shadow.name(),
                 shadow.columns(),
                 database.catalog().orderedPrimaryKey(shadow.name())));
+    }
+
+    /** As in any write, a column stays NOT NULL until a row has no value for it. The NOT NULL of a primary key goes with that key. */
+    private Set<String> keptRequired(Catalog.Table table, Catalog.Table shadow) {
+        Set<String> kept = new HashSet<>();
+        for (TableColumn column : table.columns().values()) {
+            TableColumn next = shadow.columns().get(column.name());
+            if (column.nullable() || column.primaryKey() || next == null || !next.nullable()) {
+                continue;
+            }
+            if (database.catalog().hasRow(shadow.name(), statements.quote(column.name()) + " IS NULL")) {
+                Code.TABLE_MISMATCH.warn(
+                        "Column {} allows null from here on, because a new row has no value for it.",
+                        statements.terms().of(table.name(), column.name()));
+            } else {
+                kept.add(column.name());
+            }
+        }
+        return kept;
     }
 
     private void explained(List<Refill> refills, Consumer<HandleConsumer<SQLException>> transaction) {
