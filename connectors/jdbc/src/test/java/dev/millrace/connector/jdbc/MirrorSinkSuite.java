@@ -17,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ abstract class MirrorSinkSuite {
 
     private final TestDatabase kind;
     private String sourceUrl;
+    private int partitions = 1;
     Copy copy;
 
     MirrorSinkSuite(TestDatabase kind) {
@@ -271,7 +273,6 @@ abstract class MirrorSinkSuite {
     }
 
     boolean step(Runnable beforeBatch) {
-        var partition = new TopicPartition("t", 0);
         Worker worker = Worker.strict();
         worker.topicId = copy.topicId;
         worker.mirrored = Set.of("t");
@@ -279,9 +280,12 @@ abstract class MirrorSinkSuite {
         task.initialize(worker);
         task.start(copy.sink);
         try {
-            task.open(List.of(partition));
+            task.open(IntStream.range(0, partitions)
+                    .mapToObj(number -> new TopicPartition("t", number))
+                    .toList());
             List<SinkRecord> due = copy.topics.get("t").stream()
-                    .skip(worker.rewinds.get(partition))
+                    .filter(record -> record.kafkaOffset()
+                            >= worker.rewinds.get(new TopicPartition("t", record.kafkaPartition())))
                     .toList();
             return new TestStep(due, 0).deliver(worker, task, beforeBatch);
         } finally {
@@ -466,6 +470,61 @@ abstract class MirrorSinkSuite {
         step();
 
         assertThat(rows("select code, v from t")).containsExactly("1 7");
+    }
+
+    /** Spreads the records of t by their keys. One partition is delivered after the other. */
+    private void spread(int count) {
+        partitions = count;
+        List<SinkRecord> records = copy.topics.get("t");
+        records.replaceAll(record -> new SinkRecord(
+                "t",
+                ((Number) record.key()).intValue() % count,
+                record.keySchema(),
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                record.kafkaOffset(),
+                null,
+                record.timestampType(),
+                record.headers()));
+        records.sort(Comparator.comparing(SinkRecord::kafkaPartition));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void a_step_with_deletes_around_a_renamed_key_is_whole_and_keeps_the_values_of_the_user(int count) {
+        source("id int primary key, v int", "(0, 5), (1, 5), (2, 5), (3, 5)");
+        spread(count);
+        step(() -> {});
+        target("alter table t add note int;\nupdate t set note = 9");
+        delete("t", 0);
+        source("id int primary key, v int", "(2, 6), (3, 6)");
+        SinkRecord last = copy.topics.get("t").get(copy.topics.get("t").size() - 1);
+        copy.add("t", last.keySchema(), last.key(), null, null, new ConnectHeaders().add(KeyColumn.header("code")));
+        source("code int primary key, v int", "(1, 7), (2, 7)");
+        spread(count);
+
+        step();
+
+        assertThat(rows("select code, v, note from t order by code")).containsExactly("1 7 9", "2 7 9");
+    }
+
+    @Test
+    void a_step_is_whole_after_a_kill_that_has_left_a_key_renamed() {
+        source("id int primary key, v int", "(0, 5), (1, 5)");
+        spread(2);
+        step(() -> {});
+        source("id int primary key, v int", "(1, 6)");
+        source("code int primary key, v int", "(0, 7), (1, 7)");
+        spread(2);
+        var batches = new AtomicInteger();
+        assertThatThrownBy(() -> step(
+                        () -> assertThat(batches.incrementAndGet()).as("killed").isOne()))
+                .hasMessageContaining("killed");
+
+        step();
+
+        assertThat(rows("select code, v from t order by code")).containsExactly("0 7", "1 7");
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a step whole in which a mirrored table changes. The mirror sends all rows again after a new key or type, so the rows before a topic's last
- * change are left out. A table with a key takes a wider type in place. Any other change fills one of the {@link ShadowTables}.
+ * change are left out. A table with a key takes a wider type, or a new name of that key, in place. Any other change fills one of the {@link ShadowTables}.
  * Task's thread only.
  */
 final class AlteredSources {
@@ -75,7 +75,7 @@ final class AlteredSources {
     /** By topic, the last change that the step has met. */
     private final Map<String, Change> changes = new HashMap<>();
 
-    /** By topic, the record for which this step has renamed the table or its key. */
+    /** By topic, the record for which this step has renamed the table. */
     private final Map<String, SinkRecord> renamed = new HashMap<>();
 
     private int followed;
@@ -104,22 +104,22 @@ final class AlteredSources {
     /** Prepares the step's next attempt. Returns false if it has to be written in parts. */
     boolean follow(AlterationException alteration, SinkRecord record) throws RowException {
         String topic = record.originalTopic();
-        if (alteration.kind() == AlterationException.Kind.KEEPS_VALUES) {
+        if (alteration.kind() == AlterationException.Kind.RENAMES_TABLE) {
             return rename(alteration, record);
         }
         Change earlier = changes.get(topic);
-        boolean widens = alteration.kind() == AlterationException.Kind.WIDENS;
-        if (widens && record.key() != null && (earlier == null || earlier.replaced == null)) {
+        boolean keepsValues = alteration.kind() == AlterationException.Kind.KEEPS_VALUES;
+        if (keepsValues && record.key() != null && (earlier == null || earlier.replaced == null)) {
             followed += earlier != null && earlier.first.equals(record) ? 0 : 1;
             changes.put(topic, new Change(record, null, earlier));
             alteration.alter();
             return true;
         }
         String cause = "its source has another " + (HeaderText.of(record, Mirror.REKEYED) == null ? "type" : "key");
-        return replace(record, widens ? null : cause);
+        return replace(record, keepsValues ? null : cause);
     }
 
-    /** Renames a table or its key at once. If another record then asks for another name, the later one of the two begins a shadow. */
+    /** Renames a table at once. If another record then asks for another name, the later one of the two begins a shadow. */
     private boolean rename(AlterationException alteration, SinkRecord record) throws RowException {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
         if (first.equals(record)) {
@@ -197,11 +197,17 @@ final class AlteredSources {
         boolean showsChange = change.isShownBy(record);
         if (showsChange) {
             change.starts.merge(partition, record.originalKafkaOffset(), Math::min);
-        } else if (!isDelete || change.newKey != null) {
-            change.awaited.add(partition);
         }
         return record.originalKafkaOffset() < change.starts.getOrDefault(partition, Long.MAX_VALUE)
                 || (showsChange && change.newKey != null);
+    }
+
+    /** Takes a record that has made no row, although it is the step's last one for its key. */
+    void onUnwritten(SinkRecord record) {
+        Change change = changes.get(record.originalTopic());
+        if (change != null && (change.newKey != null || !KeylessRows.isDelete(record))) {
+            change.awaited.add(record.originalKafkaPartition());
+        }
     }
 
     /** Returns whether the tables have all rows. Compaction may have taken a partition's sign of a new key, and rows of others don't come again. */

@@ -181,6 +181,9 @@ final class OrderedStep {
             Partitions.Move move = owner.move(items);
             owner.transaction().start(SinkWriter.store(move, items), false).await();
             move.applied();
+            items.stream()
+                    .filter(item -> item.row() == null && !step.isSuperseded(item.record()))
+                    .forEach(item -> parts.writer().replacement().onUnwritten(item.record()));
         }
         List<Change> later = new ArrayList<>(
                 changes.stream().filter(change -> change.rank > rank).toList());

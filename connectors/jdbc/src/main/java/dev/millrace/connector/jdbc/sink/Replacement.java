@@ -104,6 +104,11 @@ final class Replacement {
         return altered.followed();
     }
 
+    /** See {@link AlteredSources#onUnwritten}. */
+    void onUnwritten(SinkRecord record) {
+        altered.onUnwritten(record);
+    }
+
     void beforeCommit(LongTransaction transaction) {
         if (!altered.areComplete()) {
             throw new StepWriter.GivenUpException("a changed table has not got all its rows again", true);

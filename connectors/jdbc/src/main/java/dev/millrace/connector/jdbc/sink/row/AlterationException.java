@@ -5,9 +5,9 @@ public final class AlterationException extends RuntimeException {
 
     /** The effect on the table's rows. */
     public enum Kind {
+        RENAMES_TABLE,
+        /** A column gets another type that holds its values, or the key another name. An earlier record would change it back. */
         KEEPS_VALUES,
-        /** A column gets another type that holds its values. A record with the former type would change it back. */
-        WIDENS,
         NEEDS_ALL_ROWS
     }
 

@@ -190,12 +190,14 @@ public final class Tables {
         SinkRecord record = shape.record();
         Provenance from = provenance(record);
         try {
-            require(described.places().succession(from, shape.table(), isMirrored(record)));
+            require(
+                    AlterationException.Kind.RENAMES_TABLE,
+                    described.places().succession(from, shape.table(), isMirrored(record)));
             Catalog.Table table = findOrCreate(shape, from);
             ChangedColumns changes = separatesKeys() && isMirrored(record) ? described.changedColumns() : null;
             String key = changes == null ? null : KeyColumn.of(shape.record());
             if (changes != null && key != null) {
-                require(changes.renamingOfKey(table, key, shape.order()));
+                require(AlterationException.Kind.KEEPS_VALUES, changes.renamingOfKey(table, key, shape.order()));
             }
             List<Column> missing = new ArrayList<>();
             List<TableColumn> columns = new ArrayList<>();
@@ -236,9 +238,9 @@ public final class Tables {
         }
     }
 
-    private static void require(@Nullable Runnable alteration) {
+    private static void require(AlterationException.Kind kind, @Nullable Runnable alteration) {
         if (alteration != null) {
-            throw new AlterationException(AlterationException.Kind.KEEPS_VALUES, alteration);
+            throw new AlterationException(kind, alteration);
         }
     }
 
@@ -251,7 +253,7 @@ public final class Tables {
                 var retyping = changes.retyping(table, columns.get(i), field, definition, from.ownColumn(field.name()));
                 if (retyping != null) {
                     var kind = retyping.widens()
-                            ? AlterationException.Kind.WIDENS
+                            ? AlterationException.Kind.KEEPS_VALUES
                             : AlterationException.Kind.NEEDS_ALL_ROWS;
                     throw new AlterationException(kind, retyping.work());
                 }
