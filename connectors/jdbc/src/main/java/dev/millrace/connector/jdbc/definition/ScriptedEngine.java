@@ -43,6 +43,11 @@ public abstract class ScriptedEngine extends Engine {
     }
 
     @Override
+    public boolean columnsIgnoreCase() {
+        return true;
+    }
+
+    @Override
     public boolean addsConstraints() {
         return false;
     }

@@ -109,11 +109,6 @@ final class DuckDbEngine extends ScriptedEngine {
     }
 
     @Override
-    public boolean columnsIgnoreCase() {
-        return true;
-    }
-
-    @Override
     public void widen(Handle handle, TableName table, TableColumn column, String type) {
         String present = column.type().name();
         String plain = alter(table, column.name()) + " SET DATA TYPE " + type;

@@ -230,11 +230,6 @@ final class SqliteEngine extends ScriptedEngine {
     }
 
     @Override
-    public boolean columnsIgnoreCase() {
-        return true;
-    }
-
-    @Override
     public String databaseId(Handle handle) {
         return value(handle, "SELECT file FROM pragma_database_list WHERE name = 'main'");
     }
