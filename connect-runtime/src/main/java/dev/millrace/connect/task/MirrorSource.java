@@ -31,8 +31,9 @@ public final class MirrorSource {
         this.metrics = new InstanceMetrics(context.pluginMetrics());
     }
 
-    void start(boolean allowsLog) {
+    void start(boolean allowsLog, long retriedMs) {
         Map<String, String> settings = new HashMap<>(context.configs());
+        settings.put(Mirror.RETRIED_MS, Long.toString(retriedMs));
         if (!allowsLog) {
             settings.put(Mirror.USES_LOG, "false");
         }

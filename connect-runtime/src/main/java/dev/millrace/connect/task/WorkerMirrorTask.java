@@ -45,6 +45,8 @@ public final class WorkerMirrorTask implements WorkerTask {
 
     private boolean allowsLog = true;
     private long roundStartMs;
+    private long firstAttemptMs;
+    private boolean startsOver;
     private long nextStartMs = Long.MIN_VALUE;
     private boolean isEqual;
     private boolean hasBeenEqual;
@@ -159,6 +161,7 @@ public final class WorkerMirrorTask implements WorkerTask {
         } else if (hasFollowed && counters.ledger().compared() == 0) {
             nextMs = nowMs + LOG_RETRY_MS; // The database keeps its log meanwhile.
         }
+        startsOver = passes && relay == null;
         counters.waitAfter(Failures.problem(e));
         LOG.info("The source will be read again: task={} error={}", settings.id(), e.toString());
         end(nextMs);
@@ -171,6 +174,8 @@ public final class WorkerMirrorTask implements WorkerTask {
     private void begin(long nowMs) {
         isEqual = false;
         roundStartMs = nowMs;
+        firstAttemptMs = startsOver ? firstAttemptMs : nowMs;
+        startsOver = false;
         completenessAtEnd = Completeness.UNFINISHED;
         ports.outbox().onRestart();
         conversion.begin(false);
@@ -182,7 +187,7 @@ public final class WorkerMirrorTask implements WorkerTask {
                 ports.outbox());
         showIdle(false);
         counters.vitals().onCall(Vitals.Call.PLUGIN);
-        ports.source().start(allowsLog);
+        ports.source().start(allowsLog, nowMs - firstAttemptMs);
     }
 
     private void read(Round reading) {

@@ -108,6 +108,11 @@ public interface Dialect {
         return 0;
     }
 
+    /** Returns a value that changes with each commit of another connection; null if there is none. It stands in for {@link SourceDialect#beginSnapshot}. */
+    default @Nullable Object dataVersion(Connection connection, String url) throws SQLException {
+        return null;
+    }
+
     /**
      * Returns statements that set up a new connection where neither URL nor properties can.
      *

@@ -151,6 +151,11 @@ public final class DuckDbDialect implements Dialect {
     }
 
     @Override
+    public Object dataVersion(Connection connection, String url) {
+        return List.of(new File(path(url)).lastModified(), new File(path(url) + ".wal").length());
+    }
+
+    @Override
     public @Nullable String runningCode(String url) {
         for (String setting : url.replaceFirst("[^;?]*", "").split("[;?]", -1)) {
             if (!setting.trim().matches(HARMLESS)) {

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -11,7 +12,10 @@ import org.apache.kafka.connect.errors.RetriableException;
  */
 final class Comparison {
 
-    /** A reading that loses its snapshot later goes on. It might never end otherwise, as on a replica that cancels long transactions. */
+    /**
+     * A reading that loses its snapshot later than this after the first attempt goes on. It might never end otherwise, as on a replica that
+     * cancels long transactions, or in a file with steady commits.
+     */
     private static final long RESTART_MS_MAX = 20_000;
 
     private enum Phase {
@@ -22,12 +26,14 @@ final class Comparison {
     }
 
     private final Session session;
+    private final long retriedMs;
     private Phase phase;
     private long startMs;
 
-    Comparison(Session session, boolean isMirror) {
+    Comparison(Session session, SourceConfig config) {
         this.session = session;
-        this.phase = isMirror ? Phase.DUE : Phase.OVER;
+        this.retriedMs = Long.parseLong(config.originalsStrings().getOrDefault(Mirror.RETRIED_MS, "0"));
+        this.phase = config.isMirror ? Phase.DUE : Phase.OVER;
     }
 
     boolean isReading() {
@@ -38,20 +44,21 @@ final class Comparison {
     void advance(List<Source> sources, long nowMs) {
         if (phase == Phase.DUE) {
             session.holdSnapshot();
-            startMs = nowMs;
+            startMs = nowMs - retriedMs;
             phase = Phase.READING;
         }
         boolean isTorn = session.hasLostSnapshot();
         if (isTorn && nowMs - startMs < RESTART_MS_MAX) {
-            throw new RetriableException("the reading has lost its snapshot, so all tables are read again");
+            throw new RetriableException(
+                    "the source may have changed during the reading, so all tables are read again");
         }
         if (phase == Phase.READING && sources.stream().allMatch(Source::hasBeenRead)) {
             phase = Phase.OVER;
             session.releaseSnapshot();
             if (isTorn) {
                 Code.INCOMPLETE_TARGET.warn(
-                        "The reading has lost its snapshot, as after a TRUNCATE or a broken connection. Readers of the targets may see a"
-                                + " part of a transaction until the next comparison.");
+                        "The reading has no single snapshot, as after a TRUNCATE, a broken connection, or a commit in an embedded database."
+                                + " Readers of the targets may see a part of a transaction until the next comparison.");
             }
         }
     }

@@ -40,7 +40,7 @@ final class ScanScheduler {
     ScanScheduler(SourceConfig config, Session session, TableDiscovery discovery, InstantSource clock) {
         this.config = config;
         this.database = session.database();
-        this.comparison = new Comparison(session, config.isMirror);
+        this.comparison = new Comparison(session, config);
         this.discovery = discovery;
         this.clock = clock;
     }

@@ -14,7 +14,10 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.end.Trait;
 import java.io.File;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -91,6 +94,16 @@ public final class SqliteDialect implements Dialect {
                                         name.substring("file:".length()).replace("+", "%2B"))
                                 : name)
                 .getAbsoluteFile();
+    }
+
+    /** Each connection counts the commits of the others by itself. */
+    @Override
+    public Object dataVersion(Connection connection, String url) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet version = statement.executeQuery("PRAGMA data_version")) {
+            version.next();
+            return List.of(connection, version.getLong(1));
+        }
     }
 
     /** A {@code :resource:} is read from any address. */

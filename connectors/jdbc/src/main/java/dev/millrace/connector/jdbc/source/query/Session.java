@@ -42,6 +42,7 @@ public final class Session {
     private volatile @Nullable Statement running;
     private List<String> beginning = List.of();
     private @Nullable Snapshot held;
+    private @Nullable CommitWatch watch;
 
     public Session(Database database, SourceDialect dialect, int timeoutMs) {
         this.database = database;
@@ -62,24 +63,27 @@ public final class Session {
         beginning = statements;
     }
 
-    /** Has each {@link #inSnapshot} see the same state until {@link #releaseSnapshot}, where the database can do that. No other query may come between. */
+    /** Has each {@link #inSnapshot} see the same state until {@link #releaseSnapshot}, or else notice that it does not. No other query may come between. */
     public void holdSnapshot() {
         List<String> statements =
                 new ArrayList<>(database.call(handle -> dialect.beginSnapshot(handle.getConnection())));
-        if (!statements.isEmpty()) {
+        if (statements.isEmpty()) {
+            watch = new CommitWatch(database.dialect(), database.config().url());
+        } else {
             Optional.ofNullable(database.dialect().limitTransaction(0)).ifPresent(statements::add);
             held = new Snapshot(dialect, statements);
         }
     }
 
-    /** Returns whether a failure has ended the held snapshot, and later rows are from another one. */
+    /** Returns whether the rows since {@link #holdSnapshot} may be from several states. */
     public boolean hasLostSnapshot() {
-        return held != null && held.isTorn();
+        return (held != null && held.isTorn()) || (watch != null && watch.isTorn());
     }
 
     public void releaseSnapshot() {
         Snapshot ended = held;
         held = null;
+        watch = null;
         if (ended != null) {
             database.run(handle -> ended.end(handle.getConnection()));
         }
@@ -137,7 +141,10 @@ public final class Session {
         };
         Snapshot snapshot = held;
         if (snapshot == null) {
-            return run(Connection.TRANSACTION_REPEATABLE_READ, prepared);
+            CommitWatch commits = watch;
+            return run(
+                    Connection.TRANSACTION_REPEATABLE_READ,
+                    commits == null ? prepared : connection -> commits.read(connection, prepared));
         }
         return database.call(handle -> {
             handle.getConfig(Handles.class).setForceEndTransactions(false); // The transaction outlasts this call.
