@@ -83,6 +83,22 @@ class PostgresMirrorSinkTest extends MirrorSinkSuite {
     }
 
     @Test
+    void an_earlier_snapshot_keeps_the_old_rows_of_a_table_with_a_new_column_and_key() {
+        source("id int primary key, v int", "(1, 5), (2, 5)");
+        write();
+        retire();
+        source("id int, v int primary key, n int not null", "(1, 6, 7)");
+
+        try (Handle reader = Jdbi.open(copy.sink.get("connection.url"))) {
+            Copy.execute(reader, "begin isolation level repeatable read;\nselect 1");
+            step();
+            assertThat(Copy.texts(reader, "select id, v from t order by id")).containsExactly("1 5", "2 5");
+        }
+
+        assertThat(rows("select * from t")).containsExactly("1 6 7");
+    }
+
+    @Test
     void views_keep_their_grants_and_an_earlier_snapshot_finds_no_empty_table() {
         source("id int primary key, v int, gone int", "(1, 5, 0)");
         write();

@@ -18,7 +18,7 @@ import org.jdbi.v3.core.JdbiException;
 
 /**
  * Refills tables in place. After TRUNCATE or a change of type, a table looks empty to a transaction with an earlier snapshot, unless its rows are
- * frozen. Only COPY freezes them.
+ * frozen. Only COPY freezes them. Where DELETE does no harm, it is used instead, and such a transaction keeps the old rows.
  */
 record FrozenRefill(PostgresEngine engine, Handle handle) {
     /** A reader may lock the tables in another order. Short waits give way to it before the server ends it for a deadlock. */
@@ -26,19 +26,33 @@ record FrozenRefill(PostgresEngine engine, Handle handle) {
 
     void run(List<Refill> refills) throws SQLException {
         DependentObjects views = lock(new ArrayList<>(refills));
+        List<Refill> frozen = refills.stream().filter(this::needsTruncate).toList();
         for (Refill refill : refills) {
-            // TRUNCATE refuses even an empty table if a foreign key refers to it.
             new RefillAlteration(engine, handle, refill)
-                    .run(
-                            hasRows(refill.table()) || hasRows(refill.shadow()) ? "TRUNCATE ONLY " : "DELETE FROM ",
-                            " USING NULL");
+                    .run(frozen.contains(refill) ? "TRUNCATE ONLY " : "DELETE FROM ONLY ", " USING NULL");
         }
         views.restore();
         for (Refill refill : refills) {
             if (hasRows(refill.shadow())) {
-                copy(refill);
+                copy(refill, frozen.contains(refill));
             }
         }
+    }
+
+    /** A new type or a column of a domain rewrites the table. Triggers, rules, policies and publications may pass on or refuse a DELETE. */
+    private boolean needsTruncate(Refill refill) {
+        if (!hasRows(refill.table()) && !hasRows(refill.shadow())) {
+            return false; // TRUNCATE refuses even an empty table if a foreign key refers to it.
+        }
+        String query = """
+                SELECT relhastriggers OR relhasrules OR relrowsecurity OR relkind <> 'r'
+                  OR EXISTS (SELECT FROM pg_publication_tables WHERE tablename = relname)
+                  OR EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid WHERE attrelid = to_regclass(?) AND typtype = 'd')
+                FROM pg_class WHERE oid = to_regclass(?)""";
+        return refill.made().stream().anyMatch(refill::retypes)
+                || handle.select(query, quote(refill.shadow()), quote(refill.table()))
+                        .mapTo(Boolean.class)
+                        .one();
     }
 
     private DependentObjects lock(List<Refill> refills) throws SQLException {
@@ -68,9 +82,9 @@ record FrozenRefill(PostgresEngine engine, Handle handle) {
         }
     }
 
-    private void copy(Refill refill) throws SQLException {
+    private void copy(Refill refill, boolean freezes) throws SQLException {
         String columns = " (" + engine.dialect().list(refill.names()) + ")";
-        if (BulkStatements.hasDriver(handle.getConnection())) {
+        if (freezes && BulkStatements.hasDriver(handle.getConnection())) {
             CopyStream.copyFrozen(
                     handle.getConnection(), quote(refill.shadow()) + columns, quote(refill.table()) + columns);
         } else {
