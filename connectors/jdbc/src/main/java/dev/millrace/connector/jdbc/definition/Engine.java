@@ -142,6 +142,11 @@ public abstract class Engine {
         return indexes;
     }
 
+    /** Returns whether a deferrable unique key has just these columns. An upsert can't use such a key. */
+    public boolean hasDeferrableKey(Handle handle, TableName table, List<String> columns) {
+        return false;
+    }
+
     private @Nullable String catalog(TableName table) {
         return dialect.schemasAreCatalogs() ? table.schema() : null;
     }

@@ -221,6 +221,17 @@ final class PostgresEngine extends PostgresCatalog {
     }
 
     @Override
+    public boolean hasDeferrableKey(Handle handle, TableName table, List<String> columns) {
+        String query = """
+                SELECT ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid AND attnum = ANY (conkey))
+                FROM pg_constraint WHERE conrelid = to_regclass(?) AND contype IN ('p', 'u') AND condeferrable""";
+        return handle.select(query, dialect.quote(table))
+                .map((row, context) -> Set.of((String[]) row.getArray(1).getArray()))
+                .list()
+                .contains(Set.copyOf(columns));
+    }
+
+    @Override
     public void refill(Handle handle, List<Refill> refills) throws SQLException {
         new FrozenRefill(this, handle).run(refills);
     }

@@ -271,8 +271,13 @@ public final class Tables {
         }
     }
 
-    /** Returns whether the rows of a shape must be searched for, since they are a query's and their table has no unique key for them. */
+    /** Returns whether the rows of a shape must be searched for, since their key is deferrable, or they are a query's and their table has no unique key for them. */
     boolean isSearched(Shape shape, Target target) {
+        if (target.keys() > 0
+                && database.call(
+                        handle -> dialect.engine().hasDeferrableKey(handle, target.table(), target.identity()))) {
+            return true;
+        }
         if (shape.groups().isEmpty()) {
             return false;
         }

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param columns keys first
  * @param keys the number of columns that the settings make the key
- * @param isSearched whether the table has no unique key on those columns
+ * @param isSearched whether the table has no unique key on those columns that an upsert can use
  * @param hasDeclaredKey whether those columns replace the row ids of a query
  */
 public record Target(
