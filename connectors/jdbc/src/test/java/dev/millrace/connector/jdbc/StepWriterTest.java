@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Values;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** How each kind of target takes steps. With a memory of one byte, each batch is a chunk, and each round a pass. */
 class StepWriterTest {
@@ -328,6 +331,176 @@ class StepWriterTest {
 
             step("u1");
             assertThat(rows("t")).containsExactly("2 5");
+        }
+
+        @Test
+        void deleted_parents_free_their_unique_values_under_one_savepoint() {
+            assumeTrue(kind == TestDatabase.POSTGRESQL, "only its rows tell their savepoint");
+            start(Long.MAX_VALUE, """
+                    create table t (id int primary key, v int not null unique);
+                    create table u (id int primary key, v int references t);
+                    create table seen (savepoint text);
+                    create rule note as on delete to t do also insert into seen values (old.xmin::text);
+                    insert into t values (1, 1), (2, 2), (3, 3);
+                    """);
+
+            step("t1 t2 t3 t4=1 t5=2 t6=3");
+
+            assertThat(rows("t")).containsExactly("4 1", "5 2", "6 3");
+            assertThat(sink.texts("select count(distinct savepoint) from seen")).containsExactly("1");
+        }
+
+        /** Starts with the parent t, its child u and its grandchild w, which have one row each. */
+        private void startFamily(long memory, String keyType, Object key) {
+            assumeSavepoints();
+            start(memory, """
+                    create table t (id %s primary key, v int, note int);
+                    create table u (id int primary key, v %1$s, foreign key (v) references t (id) on delete cascade on update cascade);
+                    create table w (id int primary key, v int, foreign key (v) references u (id) on delete cascade);
+                    """.formatted(keyType));
+            put("t", key, 0);
+            put("u", 1, key);
+            step("w1=1");
+        }
+
+        /** Adds a row, or its delete for the value null. */
+        private void put(String table, Object id, Object value) {
+            Schema key = Values.inferSchema(id);
+            Struct row = value == null
+                    ? null
+                    : new Struct(SchemaBuilder.struct()
+                                    .field("v", Values.inferSchema(value))
+                                    .build())
+                            .put("v", value);
+            due.add(new SinkRecord(table, 0, key, id, row == null ? null : row.schema(), row, offset++));
+        }
+
+        private String textInAnyCase() {
+            return switch (kind) {
+                case POSTGRESQL -> {
+                    Copy.execute(sink.database, "create extension citext");
+                    yield "citext";
+                }
+                case SQLITE -> "text collate nocase";
+                case H2 -> "varchar_ignorecase(9)";
+                default -> "varchar(9)";
+            };
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_parent_with_a_binary_key_goes_after_its_child_has_left(long memory) {
+            if (sink.database.getConnection() instanceof PGConnection reader) {
+                reader.setPrepareThreshold(0); // A prepared query has no text for bytes.
+            }
+            byte[] former = {1};
+            byte[] next = {2};
+            startFamily(
+                    memory,
+                    switch (kind) {
+                        case POSTGRESQL -> "bytea";
+                        case SQLITE -> "blob";
+                        default -> "binary(1)";
+                    },
+                    former);
+            put("t", former, null);
+            put("t", next, 1);
+            put("u", 1, next);
+
+            step("w2=1");
+
+            assertThat(sink.texts("select v from t")).containsExactly("1");
+            assertThat(rows("w")).containsExactly("1 1", "2 1");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_parent_with_rows_of_several_shapes_goes_after_its_child_has_left(long memory) {
+            startFamily(memory, "int", 1);
+            Struct wide = Feed.struct("id", 2, "v", 1, "note", 7);
+            due.add(new SinkRecord("t", 0, Schema.INT32_SCHEMA, 2, wide.schema(), wide, offset++));
+
+            step("t2=2 t1=1 t1 t3 t3=3 u1=2");
+
+            assertThat(rows("t")).containsExactly("2 2 7", "3 3 null");
+            assertThat(rows("w")).containsExactly("1 1");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_parent_whose_key_changes_its_case_keeps_its_descendants(long memory) {
+            startFamily(memory, textInAnyCase(), "bob");
+            put("t", "al", 0);
+            step("w1=1");
+            put("t", "al", null);
+            put("t", "bob", null);
+            put("t", "BOB", 1);
+            put("t", "BOB", null);
+            put("t", "Bob", 2);
+            put("u", 1, "Bob");
+
+            step("w2=1");
+
+            // An ordered query would read the key from the index, where H2 keeps the former spelling.
+            assertThat(sink.texts("select * from t")).containsExactly("Bob 2 null");
+            assertThat(rows("w")).containsExactly("1 1", "2 1");
+
+            put("t", "Bob", null);
+            put("t", "cy", 3);
+            step("u1 w1 w2");
+            assertThat(rows("t")).containsExactly("cy 3 null");
+        }
+
+        @Test
+        void a_key_in_another_case_does_not_replace_a_parent_that_stays() {
+            assumeTrue(kind == TestDatabase.MARIADB, "only its upsert compares the spelling");
+            startFamily(Long.MAX_VALUE, textInAnyCase(), "bob");
+            put("t", "BOB", null);
+            put("t", "Bob", 2);
+
+            assertThatThrownBy(() -> step("w2=1")).isInstanceOf(RetriableException.class);
+            assertThat(rows("t")).containsExactly("bob 0 null");
+        }
+
+        @Test
+        void a_table_may_have_a_deferrable_primary_key() {
+            assumeTrue(kind == TestDatabase.POSTGRESQL, "no deferrable unique keys");
+            start(Long.MAX_VALUE, "create table t (id int primary key deferrable, v int unique deferrable)");
+            step("t1=1 t2=2 t3=3");
+
+            step("t1=2 t2=1 t3");
+
+            assertThat(rows("t")).containsExactly("1 2", "2 1");
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"default 0 not null unique check (v >= 0)", "unique check (v is not null)"})
+        void rows_swap_values_in_a_column_that_refuses_the_first_interim_value(String rule) {
+            assumeSavepoints();
+            start(Long.MAX_VALUE, """
+                    create table t (id int primary key, v int %s, note int);
+                    insert into t values (1, 1, 7), (2, 2, 8);
+                    """.formatted(rule));
+
+            step("t1=2 t2=1");
+
+            assertThat(rows("t")).containsExactly("1 2 7", "2 1 8");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_new_parent_with_new_children_takes_the_referred_value_of_a_deleted_one(long memory) {
+            assumeSavepoints();
+            start(memory, """
+                    create table t (id int primary key, v int unique);
+                    create table u (id int primary key, v int, foreign key (v) references t (v) on delete cascade);
+                    insert into t values (1, 5);
+                    insert into u values (1, 5);
+                    """);
+
+            step("t1 u1 t2=5 u2=5");
+
+            assertThat(List.of(rows("t"), rows("u"))).containsOnly(List.of("2 5"));
         }
 
         @ParameterizedTest

@@ -293,6 +293,11 @@ public interface Dialect {
                 + column.type().name() + ")";
     }
 
+    /** Returns a condition that reads its columns from the table's row, where an index may have another spelling of them. */
+    default String onStoredRow(TableName table, String condition) {
+        return "(" + condition + ")";
+    }
+
     /** Returns the conditions that find a row by a column outside its key. Each has the value as its parameter. */
     default List<String> isValue(TableColumn column) {
         return List.of(isSame(column));

@@ -45,7 +45,7 @@ final class DuckDbWriter implements BulkWriter.Keyless {
             case UPSERT -> upsert(connection, "INSERT INTO " + table + names + select, rows);
             case DELETE ->
                 function.execute(connection, "DELETE FROM " + table + " WHERE" + names + "IN (" + select + ")", rows);
-            case UPDATE -> {}
+            default -> {}
         }
         return action != SinkRow.Action.UPDATE;
     }

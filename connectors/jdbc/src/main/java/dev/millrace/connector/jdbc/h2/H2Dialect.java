@@ -257,6 +257,13 @@ public final class H2Dialect implements Dialect {
                 : Dialect.super.isSame(column);
     }
 
+    /** An index that ignores case keeps 'a' after an update to 'A'. */
+    @Override
+    public String onStoredRow(TableName table, String condition) {
+        return "EXISTS (SELECT 1 FROM %s millrace_row USE INDEX () WHERE millrace_row._ROWID_ = %1$s._ROWID_ AND %s)"
+                .formatted(quote(table), condition);
+    }
+
     /** The hidden column is a keyword. */
     @Override
     public String delete(TableName table, List<String> keys) {

@@ -27,6 +27,13 @@ import org.jspecify.annotations.Nullable;
  * transaction. The database may refuse any of them.
  */
 final class InterimRows {
+    /** A change, and those to try in its place. */
+    record Choice(SinkRow row, List<Choice> ifRefused) {
+        Choice(SinkRow row) {
+            this(row, List.of());
+        }
+    }
+
     private static final LocalDate FAR_DATE = LocalDate.of(3000, 1, 1);
 
     private final Catalog catalog;
@@ -40,7 +47,7 @@ final class InterimRows {
     }
 
     /** Returns the change that leaves a row with null in its foreign keys, where they allow it. */
-    List<SinkRow> withoutParents(SinkRow row) {
+    List<Choice> withoutParents(SinkRow row) {
         Target target = row.target();
         boolean deletes = row.action() == SinkRow.Action.DELETE;
         List<TableColumn> nullable = target.definition().columns().values().stream()
@@ -49,7 +56,7 @@ final class InterimRows {
         if (nullable.isEmpty() || target.keys() == 0 || row.deletesByValues()) {
             return List.of();
         }
-        return List.of(deletes ? row.clearing(nullable) : row.withNulls(Dialect.names(nullable)));
+        return List.of(new Choice(deletes ? row.clearing(nullable) : row.withNulls(Dialect.names(nullable))));
     }
 
     /**
@@ -57,7 +64,7 @@ final class InterimRows {
      *
      * @param inAnyColumn whether to change the columns without an index too
      */
-    List<SinkRow> withoutUniqueValues(SinkRow row, boolean inAnyColumn) {
+    List<Choice> withoutUniqueValues(SinkRow row, boolean inAnyColumn) {
         Target target = row.target();
         if (target.keys() == 0) {
             return List.of();
@@ -66,21 +73,38 @@ final class InterimRows {
         boolean hasAllColumns = table.columns().values().stream()
                 .allMatch(column -> column.computed() || target.columns().contains(column));
         if (row.action() == SinkRow.Action.UPSERT && hasAllColumns && !keys.isParent(table.name())) {
-            return List.of(row.clearing(List.of()).as(SinkRow.Action.DELETE));
+            return List.of(new Choice(row.clearing(List.of()).as(SinkRow.Action.DELETE)));
         }
-        List<SinkRow> updates = new ArrayList<>();
+        List<Choice> updates = new ArrayList<>();
         Collection<TableColumn> columns = inAnyColumn
                 ? table.columns().values()
                 : uniqueColumns.computeIfAbsent(table.name(), name -> uniqueColumnsOf(table));
         for (TableColumn column : columns) {
-            Object value = column.nullable() && !column.primaryKey() ? null : unusedValue(column);
-            if (mayChange(row, column) && (value != null || column.nullable())) {
-                SinkRow update = row.clearing(List.of(column));
-                update.values()[target.keys()] = value;
-                updates.add(update);
+            if (mayChange(row, column)) {
+                updates.addAll(freeing(row, column));
             }
         }
         return updates;
+    }
+
+    /** Tries null, an unused value, and a number of the other sign, in this order: a check or NULLS NOT DISTINCT may refuse some. */
+    private List<Choice> freeing(SinkRow row, TableColumn column) {
+        Object unused = unusedValue(column);
+        List<Choice> choices = List.of();
+        if (unused instanceof Long number) {
+            choices = setting(row, column, -number, choices);
+        }
+        if (unused != null) {
+            choices = setting(row, column, unused, choices);
+        }
+        return column.nullable() && !column.primaryKey() ? setting(row, column, null, choices) : choices;
+    }
+
+    private static List<Choice> setting(
+            SinkRow row, TableColumn column, @Nullable Object value, List<Choice> ifRefused) {
+        SinkRow update = row.clearing(List.of(column));
+        update.values()[row.target().keys()] = value;
+        return List.of(new Choice(update, ifRefused));
     }
 
     private List<TableColumn> uniqueColumnsOf(Catalog.Table table) {
@@ -115,10 +139,9 @@ final class InterimRows {
         ColumnType type = column.type();
         long number = ++unusedValues;
         if (type.kind() == ColumnType.Kind.WHOLE_NUMBER) {
-            long high = (Long.MAX_VALUE >> Math.max(0, Long.SIZE - type.size())) - number;
-            return column.hasDefault() || column.primaryKey()
-                    ? -high
-                    : high; // A high one would move an auto-increment.
+            long max = Long.MAX_VALUE >> Math.max(0, Long.SIZE - type.size());
+            // A positive number moves an auto-increment. If it is needed, it leaves half of the range.
+            return column.hasDefault() || column.primaryKey() ? number - max / 2 : max - number;
         }
         // MySQL's TIMESTAMP begins in 1970.
         LocalDateTime moment = LocalDate.EPOCH.atStartOfDay().plusDays(2).plusSeconds(number);

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,6 +76,45 @@ final class KeySearch {
         return (row.equalRows() == 0 || statements.meetsRow(surplus, values)) && statements.meetsRow(delete, values);
     }
 
+    /** Sends a group of {@link #byNulls} whose action depends on the spelling of the stored key. */
+    static void sendBySpelling(ValueStatements statements, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        KeySearch search = first.isSearched() ? byKey(statements, first) : byUniqueKey(statements, first.target());
+        var isSame = new StringJoiner(" AND ");
+        var changes = new StringJoiner(", ");
+        for (int i : first.spelledKeys()) {
+            TableColumn column = first.target().columns().get(i);
+            isSame.add(search.dialect.isSame(column));
+            search.parameters.add(i);
+            changes.add(search.dialect.quote(column.name()) + " = ?");
+        }
+        String hasSpelling = search.dialect.onStoredRow(first.target().table(), isSame.toString());
+        if (first.action() == SinkRow.Action.RESPELL) {
+            search.where.add("NOT " + hasSpelling);
+            search.send("UPDATE " + search.table + " SET " + changes, IntStream.of(first.spelledKeys()), rows);
+        } else {
+            search.where.add(hasSpelling);
+            search.delete(rows);
+        }
+    }
+
+    /** Returns a row's unique key with its texts as the table has them, if it has that key. */
+    static Key storedKey(ValueStatements statements, SinkRow row) throws SQLException {
+        Target target = row.target();
+        Object[] key = Objects.requireNonNull(row.key()).values().toArray();
+        SinkRow stored = row.clearing(List.of());
+        for (int i = 0; i < key.length; i++) {
+            if (key[i] instanceof String text) {
+                String query = statements
+                        .dialect()
+                        .select(target.table(), List.of(target.names().get(i)), target.identity());
+                stored.values()[i] =
+                        statements.text("SELECT (" + query + ")", key).orElse(text);
+            }
+        }
+        return Objects.requireNonNull(stored.key());
+    }
+
     private void addValue(int index, boolean isNull) {
         TableColumn column = target.columns().get(index);
         if (isNull) {
@@ -100,9 +140,12 @@ final class KeySearch {
     static Collection<List<SinkRow>> groups(List<SinkRow> rows) {
         Map<@Nullable Key, SinkRow> last = new LinkedHashMap<>();
         rows.forEach(row -> last.put(row.key(), row));
-        return last.values().stream()
-                .collect(Collectors.groupingBy(KeySearch::nullsOf))
-                .values();
+        return byNulls(last.values());
+    }
+
+    /** Groups rows by the nulls in their keys. */
+    static Collection<List<SinkRow>> byNulls(Collection<SinkRow> rows) {
+        return rows.stream().collect(Collectors.groupingBy(KeySearch::nullsOf)).values();
     }
 
     private static BitSet nullsOf(SinkRow row) {

@@ -1,17 +1,23 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reduces the rows of a mirror or a query in one transaction to the last change of each key, in an order that foreign keys allow. No reader sees the
@@ -72,31 +78,71 @@ final class NetChanges {
         Set<TableName> visited = new HashSet<>();
         byTable.keySet().forEach(table -> addParentsFirst(table, visited, order));
         List<SinkRow> net = new ArrayList<>();
-        List<SinkRow> upserts = new ArrayList<>();
         List<SinkRow> lateDeletes = new ArrayList<>();
         for (TableName table : order) {
             List<SinkRow> changes = byTable.getOrDefault(table, List.of());
-            if (!mirrored.contains(table) || !replaceEachOther(changes)) {
+            boolean isNetted = mirrored.contains(table) && replaceEachOther(changes);
+            if (isNetted) {
+                changes = SinkRow.lastOfEachKey(changes);
+            }
+            if (!mirrored.contains(table) || changes.stream().noneMatch(NetChanges::isDelete)) {
                 net.addAll(changes);
-                continue;
-            }
-            List<SinkRow> deleted = new ArrayList<>();
-            List<SinkRow> kept = new ArrayList<>();
-            SinkRow.lastOfEachKey(changes)
-                    .forEach(row -> (row.action() == SinkRow.Action.DELETE ? deleted : kept).add(row));
-            if (isParent(table)) {
-                lateDeletes.addAll(0, deleted);
+            } else if (isParent(table)) {
+                addOfParent(changes, net, lateDeletes);
+            } else if (isNetted) {
+                changes.stream().filter(NetChanges::isDelete).forEach(net::add);
+                changes.stream().filter(row -> !isDelete(row)).forEach(net::add);
             } else {
-                net.addAll(deleted);
+                net.addAll(changes);
             }
-            net.addAll(kept);
-            upserts.addAll(kept);
         }
         net.addAll(lateDeletes);
-        if (!lateDeletes.stream().allMatch(NetChanges::hasWholeNumbersOnly)) {
-            net.addAll(upserts); // The delete of 'a' may have taken the new row 'A'.
-        }
         return net;
+    }
+
+    /** Puts off the deletes of a parent, which could cascade to children that stay. Only an insert of the same key needs its delete first. */
+    private static void addOfParent(List<SinkRow> changes, List<SinkRow> net, List<SinkRow> lateDeletes) {
+        List<String> identity = changes.get(0).target().identity();
+        Map<@Nullable Key, SinkRow.Action> nextWrites = new HashMap<>();
+        Deque<SinkRow> early = new ArrayDeque<>();
+        Deque<SinkRow> late = new ArrayDeque<>();
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            SinkRow row = changes.get(i);
+            Key key = row.target().identity().equals(identity) ? row.key() : row.valuesOf(identity);
+            if (!isDelete(row)) {
+                nextWrites.put(key, row.action());
+                early.addFirst(row);
+            } else if (!nextWrites.containsKey(key)) {
+                late.addFirst(row);
+            } else if (key == null || nextWrites.get(key) == SinkRow.Action.INSERT) {
+                early.addFirst(row);
+            }
+        }
+        net.addAll(bySpelling(early, row -> !isDelete(row)));
+        lateDeletes.addAll(0, bySpelling(late, row -> !early.isEmpty()));
+    }
+
+    /**
+     * Keeps the late delete of 'a' from taking the new row 'A' and its children, in a table that takes those keys for equal. The stored key
+     * gets the spelling of each write, and a delete finds only its own spelling.
+     */
+    static List<SinkRow> bySpelling(Collection<SinkRow> rows, Predicate<SinkRow> isAtRisk) {
+        List<SinkRow> sent = new ArrayList<>();
+        List<SinkRow> respellings = new ArrayList<>();
+        for (SinkRow row : rows) {
+            if (!isAtRisk.test(row) || row.deletesByValues() || row.spelledKeys().length == 0) {
+                sent.add(row);
+            } else if (isDelete(row)) {
+                sent.addAll(respellings);
+                respellings.clear();
+                sent.add(row.as(SinkRow.Action.DELETE_AS_SPELLED));
+            } else {
+                sent.add(row);
+                respellings.add(row.as(SinkRow.Action.RESPELL));
+            }
+        }
+        sent.addAll(respellings);
+        return sent;
     }
 
     private void addParentsFirst(TableName table, Set<TableName> visited, List<TableName> order) {
@@ -127,7 +173,7 @@ final class NetChanges {
                 && (upserted == null || deleted == null || upserted.keyColumns().equals(deleted.keyColumns()));
     }
 
-    private static boolean hasWholeNumbersOnly(SinkRow row) {
-        return Arrays.stream(row.values()).allMatch(value -> value instanceof Long || value instanceof Integer);
+    private static boolean isDelete(SinkRow row) {
+        return row.action() == SinkRow.Action.DELETE;
     }
 }

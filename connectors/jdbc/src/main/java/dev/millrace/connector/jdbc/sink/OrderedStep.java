@@ -2,12 +2,15 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.sink.InterimRows.Choice;
 import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
 import dev.millrace.connector.jdbc.sink.StepWriter.GivenUpException;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
+import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SinkStep;
@@ -37,6 +40,8 @@ final class OrderedStep {
     /** A row may be refused twice before interim rows have made room for it. */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
+    private static final int RESPELLINGS_MAX = 50_000;
+
     private enum Phase {
         /** The first round finds or creates the tables, outside the transaction. */
         PREPARING,
@@ -57,6 +62,8 @@ final class OrderedStep {
 
     private record Change(Item item, SinkRow row, int rank) {}
 
+    private record StoredKey(TableName table, @Nullable Key key) {}
+
     private final SinkStep step;
     private final StepWriter owner;
     private final StepWriter.Parts parts;
@@ -65,12 +72,17 @@ final class OrderedStep {
     /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
     private final boolean replacesByKey;
 
-    /** The tables in which an upsert has fewer columns than an earlier upsert, so that both must be applied. Their rows keep their order too. */
+    /** The tables in which an upsert has fewer columns than an earlier upsert, so that both must be applied. Their rows keep their order too, except for the deletes of parents. */
     private final Set<TableName> withPartialRows = new HashSet<>();
 
     private final Map<TableName, Target> lastTargets = new HashMap<>();
     private final Map<TableName, Integer> depths = new HashMap<>();
     private final Set<TableName> withDuplicates = new HashSet<>();
+    private final Set<TableName> withLateDeletes = new HashSet<>();
+
+    /** The new key 'A' for each stored 'a' that has refused it. They are one row only if the step deletes 'a'. */
+    private final Map<StoredKey, SinkRow> respellings = new HashMap<>();
+
     private Remainder before = new Remainder();
     private Remainder left = new Remainder();
     private Phase phase = Phase.PREPARING;
@@ -126,7 +138,7 @@ final class OrderedStep {
     }
 
     private boolean isNetted(SinkRow row) {
-        return replacesByKey && !withPartialRows.contains(row.target().table());
+        return replacesByKey && (!withPartialRows.contains(row.target().table()) || isLateDelete(row));
     }
 
     /** A delete by values stays: a later row with its id may be another row of the table. */
@@ -187,20 +199,18 @@ final class OrderedStep {
         }
         List<Change> later = new ArrayList<>(
                 changes.stream().filter(change -> change.rank > rank).toList());
-        for (Change change : later) {
-            left.nextRank = Math.min(left.nextRank, change.rank);
-            if (isKeyedDelete(change.row)
-                    && withDuplicates.contains(change.row.target().table())) {
-                freeUniqueValues(change.row);
-            }
-        }
+        later.forEach(change -> left.nextRank = Math.min(left.nextRank, change.rank));
+        List<SinkRow> lateDeletes =
+                later.stream().map(Change::row).filter(this::isLateDelete).toList();
+        lateDeletes.forEach(row -> withLateDeletes.add(row.target().table()));
+        makeRoom(lateDeletes);
         List<Change> due = new ArrayList<>();
         for (Change change : changes.subList(0, changes.size() - later.size())) {
             (cascadesTooEarly(change.row) ? later : due).add(change);
         }
         writeHalving(due, later);
         later.stream()
-                .filter(change -> change.rank > 0 && isKeyedDelete(change.row))
+                .filter(change -> isLateDelete(change.row))
                 .forEach(change ->
                         left.parentsWithDeletes.add(change.row.target().table()));
         List<Item> remaining = phase == Phase.PREPARING
@@ -210,13 +220,40 @@ final class OrderedStep {
         return remaining;
     }
 
+    /** Takes the keys and unique values that refused rows may need from parents whose deletes are not due yet. */
+    private void makeRoom(List<SinkRow> deletes) {
+        List<Choice> choices = new ArrayList<>();
+        for (SinkRow row : deletes) {
+            TableName table = row.target().table();
+            SinkRow respelling = respellings.remove(new StoredKey(table, row.key()));
+            if (respelling != null) {
+                choices.add(new Choice(respelling));
+            } else if (withDuplicates.contains(table)) {
+                choices.addAll(interim.withoutUniqueValues(row, isLastTry()));
+            }
+        }
+        choices.sort(Comparator.comparing(choice ->
+                choice.row().target().table() + " " + choice.row().target().names()));
+        writeInterim(choices);
+        if (isLastTry() && !withDuplicates.isEmpty()) {
+            // Only a delete frees a value that a foreign key refers to. It must precede the new children of that value.
+            for (SinkRow row : deletes) {
+                if (!cascades(row)) {
+                    needsAllRows |= attempt(bySpelling(List.of(row))) == null;
+                }
+            }
+        }
+    }
+
     /** The children of a deleted row may belong to a refused one, which is to take its unique value. A cascade would lose them. */
     private boolean cascadesTooEarly(SinkRow row) {
+        return before.hasRefusedUpserts && isKeyedDelete(row) && cascades(row);
+    }
+
+    private boolean cascades(SinkRow row) {
         TableName table = row.target().table();
-        return before.hasRefusedUpserts
-                && isKeyedDelete(row)
-                && CascadingKeys.to(table, parts.database(), parts.net().keysOf(table))
-                        .reachRowsFrom(row);
+        return CascadingKeys.to(table, parts.database(), parts.net().keysOf(table))
+                .reachRowsFrom(row);
     }
 
     /** Returns the rows that count, by rank and table. Records with different keys may be of one row, whose last upsert decides. */
@@ -233,10 +270,12 @@ final class OrderedStep {
                                     : parts.badRecords().isLeftOut(item.record())))) {
                 continue;
             }
-            if (phase == Phase.NETTING && isNetted(row)) {
+            if (phase == Phase.NETTING && replacesByKey) {
                 List<@Nullable Object> key =
                         Arrays.<@Nullable Object>asList(row.target().table(), row.key());
-                if (row.action() == SinkRow.Action.UPSERT ? !upserted.add(key) : upserted.contains(key)) {
+                boolean isReplaced =
+                        row.action() == SinkRow.Action.UPSERT ? !upserted.add(key) : upserted.contains(key);
+                if (isReplaced && isNetted(row)) {
                     needsAllRows = true;
                     continue;
                 }
@@ -262,16 +301,33 @@ final class OrderedStep {
         return isNetted(row) && row.action() == SinkRow.Action.DELETE && !row.deletesByValues();
     }
 
+    private boolean isLateDelete(SinkRow row) {
+        return replacesByKey
+                && row.action() == SinkRow.Action.DELETE
+                && !row.deletesByValues()
+                && parts.net().isParent(row.target().table());
+    }
+
+    private List<SinkRow> bySpelling(List<SinkRow> rows) {
+        return withLateDeletes.isEmpty()
+                ? rows
+                : NetChanges.bySpelling(
+                        rows,
+                        row -> withLateDeletes.contains(row.target().table())
+                                && lastTargets.containsKey(row.target().table()));
+    }
+
     private void writeHalving(List<Change> changes, List<Change> later) {
         Refusal refusal = changes.isEmpty()
                 ? null
-                : attempt(changes.stream().map(Change::row).toList());
+                : attempt(bySpelling(changes.stream().map(Change::row).toList()));
         if (refusal == null) {
-            // These are written again, since the later delete of 'a' may take the new row 'A'.
+            // These are written again, since a later delete with another record key may be of the same row.
             changes.stream()
                     .filter(change -> change.row.action() == SinkRow.Action.UPSERT
                             && before.parentsWithDeletes.contains(
                                     change.row.target().table()))
+                    .filter(change -> !isLeftOut(change.item.record()))
                     .forEach(later::add);
         } else if (changes.size() > 1) {
             parts.database().contact().onLongWork(this);
@@ -323,11 +379,30 @@ final class OrderedStep {
         }
         if (refusal.byForeignKey()) {
             writeInterim(interim.withoutParents(row));
-        } else {
+        } else if (refusal.kind() != FailureKind.COLLISION || !awaitsRespelling(row)) {
             withDuplicates.add(row.target().table());
-            freeUniqueValues(row);
+            writeInterim(interim.withoutUniqueValues(row, isLastTry()));
         }
         return true;
+    }
+
+    /** Returns whether the table has the row's key in another spelling, and notes that for {@link #makeRoom}. */
+    private boolean awaitsRespelling(SinkRow row) {
+        TableName table = row.target().table();
+        if (!withLateDeletes.contains(table) || row.isSearched() || row.spelledKeys().length == 0) {
+            return false;
+        }
+        Key stored = parts.database()
+                .call(handle -> KeySearch.storedKey(
+                        new ValueStatements(
+                                handle.getConnection(), parts.database().dialect()),
+                        row));
+        boolean differs = !stored.equals(row.key());
+        if (differs && respellings.size() < RESPELLINGS_MAX) {
+            respellings.put(
+                    new StoredKey(table, stored), row.clearing(List.of()).as(SinkRow.Action.RESPELL));
+        }
+        return differs;
     }
 
     /** Returns whether the whole step waits for a missing parent without a limit, since no other topic or sink may bring it. */
@@ -340,13 +415,22 @@ final class OrderedStep {
     }
 
     /** The last try changes all columns, since the catalog does not tell those of an expression such as {@code lower(mail)}. */
-    private void freeUniqueValues(SinkRow row) {
-        writeInterim(interim.withoutUniqueValues(row, futileRounds == FUTILE_ROUNDS_MAX - 1));
+    private boolean isLastTry() {
+        return futileRounds == FUTILE_ROUNDS_MAX - 1;
     }
 
-    private void writeInterim(List<SinkRow> rows) {
-        for (SinkRow row : rows) {
-            needsAllRows |= attempt(List.of(row)) == null;
+    private void writeInterim(List<Choice> choices) {
+        if (choices.isEmpty()) {
+            return;
+        }
+        if (attempt(choices.stream().map(Choice::row).toList()) == null) {
+            needsAllRows = true;
+        } else if (choices.size() > 1) {
+            parts.database().contact().onLongWork(this);
+            writeInterim(choices.subList(0, choices.size() / 2));
+            writeInterim(choices.subList(choices.size() / 2, choices.size()));
+        } else {
+            writeInterim(choices.get(0).ifRefused());
         }
     }
 }

@@ -108,6 +108,11 @@ final class RowStatements {
                         "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
                         database.terms().of(table));
             }
+        } else if (first.action() == SinkRow.Action.RESPELL || first.action() == SinkRow.Action.DELETE_AS_SPELLED) {
+            current = new Sent(table, false);
+            for (List<SinkRow> group : KeySearch.byNulls(rows)) {
+                KeySearch.sendBySpelling(statements, group);
+            }
         } else if (rows.stream().anyMatch(SinkRow::isSearched)) {
             send(
                     statements,
@@ -141,7 +146,7 @@ final class RowStatements {
     /** Updates the identity columns that are not in the key. A plain upsert or update may not set them. */
     private void renumber(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
-        if (first.action() == SinkRow.Action.INSERT || first.action() == SinkRow.Action.DELETE) {
+        if (first.action() != SinkRow.Action.UPSERT && first.action() != SinkRow.Action.UPDATE) {
             return;
         }
         for (TableColumn column : first.target().otherColumns()) {
@@ -184,7 +189,11 @@ final class RowStatements {
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
     private boolean isSameStatement(SinkRow first, SinkRow row) {
         if (!first.deletesByValues()) {
-            return row.target() == first.target() && row.action() == first.action();
+            // Each interim row has a target of its own.
+            boolean areWhole = first.unavailable() == null && row.unavailable() == null;
+            return row.action() == first.action()
+                    && (row.target() == first.target()
+                            || (areWhole && row.target().equals(first.target())));
         }
         // A Keyless writer runs its inserts before its deletes, so it gets no insert that a key could refuse.
         boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
@@ -220,6 +229,7 @@ final class RowStatements {
                 search.update(rows);
             }
             case DELETE -> statements.batch(dialect.delete(target.table(), target.names()), all, rows);
+            default -> throw new IllegalArgumentException(first.action() + " has no plain statement");
         }
     }
 }

@@ -317,7 +317,7 @@ final class SinkWriter {
     }
 
     /** Returns false if the rows need their own order, or must wait for others. */
-    @SuppressWarnings("ReferenceEquality") // Each item has its own row.
+    @SuppressWarnings("ReferenceEquality") // Each item has its own values.
     private boolean writeWhole(List<Item> items) {
         Partitions.Move move = partitions.move(items.stream().map(Item::record).toList(), List.of());
         boolean defers = net.hasDeferrableKeys();
@@ -342,8 +342,10 @@ final class SinkWriter {
                 suspendFor(row, first.getValue());
                 return false;
             }
-            Item bad =
-                    items.stream().filter(item -> item.row() == row).findFirst().orElseThrow();
+            Item bad = items.stream()
+                    .filter(item -> item.row() != null && item.row().values() == row.values())
+                    .findFirst()
+                    .orElseThrow();
             refuse(bad.record(), row, first.getValue());
             items.replaceAll(item -> item == bad ? new Item(bad.record(), null) : item);
         }

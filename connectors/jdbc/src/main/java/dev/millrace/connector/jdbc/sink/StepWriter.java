@@ -227,7 +227,7 @@ final class StepWriter {
 
     /** Such a delete could cascade to children that get another parent, or be the first half of an update. */
     private boolean mayDeleteTooEarly(SinkRow row) {
-        return row.action() == SinkRow.Action.DELETE
+        return (row.action() == SinkRow.Action.DELETE || row.action() == SinkRow.Action.DELETE_AS_SPELLED)
                 && (row.target().hasDeclaredKey()
                         || parts.net.isParent(row.target().table()));
     }

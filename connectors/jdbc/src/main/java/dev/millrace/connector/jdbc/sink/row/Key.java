@@ -40,6 +40,9 @@ public final class Key {
         if (value instanceof byte[] bytes) {
             return ByteBuffer.wrap(bytes);
         }
+        if (value instanceof Object[] array) {
+            return of(array, array.length);
+        }
         if (value instanceof BigDecimal decimal) {
             return decimal.stripTrailingZeros();
         }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.sql.TableColumn;
+import java.math.BigDecimal;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,11 @@ public record SinkRow(
         INSERT,
         UPSERT,
         UPDATE,
-        DELETE
+        DELETE,
+        /** Deletes the key 'a', but not an 'A' that the table takes for equal. */
+        DELETE_AS_SPELLED,
+        /** Changes a stored key 'a' to this row's 'A', if the table takes them for equal. */
+        RESPELL
     }
 
     public static final int RECORD_BYTES = 1024;
@@ -131,6 +137,14 @@ public record SinkRow(
             }
         }
         return target.keys() > 0;
+    }
+
+    /** Returns the positions of the key's values that may equal others in the table, as 'a' does 'A', or 1.0 does 1.00. */
+    public int[] spelledKeys() {
+        return IntStream.range(0, target.keys())
+                .filter(i -> values[i] instanceof String || values[i] instanceof BigDecimal)
+                .filter(i -> !target.columns().get(i).type().name().equalsIgnoreCase("uuid"))
+                .toArray();
     }
 
     public SinkRow as(Action other) {

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -37,9 +38,9 @@ public record ValueStatements(Connection connection, Dialect dialect) {
     }
 
     /** Returns the only value of a query as text. */
-    Optional<String> text(String sql, Object value) throws SQLException {
+    public Optional<String> text(String sql, Object... values) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            return Optional.ofNullable(onlyRow(query, List.of(value)).getString(1));
+            return Optional.ofNullable(onlyRow(query, Arrays.asList(values)).getString(1));
         }
     }
 
