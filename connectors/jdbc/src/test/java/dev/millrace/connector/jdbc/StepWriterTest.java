@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
@@ -449,6 +450,20 @@ class StepWriterTest {
             put("t", "cy", 3);
             step("u1 w1 w2");
             assertThat(rows("t")).containsExactly("cy 3 null");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"char(5), ab, cd", "char(5), 'ab   ', cd", "'decimal(9,2)', 1.5, 2.5"})
+        void a_parent_is_deleted_whose_column_has_padded_its_key(String type, String former, String next) {
+            startFamily(Long.MAX_VALUE, type, former);
+            put("t", former, null);
+            put("t", next, 1);
+            put("u", 1, next);
+
+            step("w2=1");
+
+            assertThat(sink.texts("select v from t")).containsExactly("1");
+            assertThat(rows("w")).containsExactly("1 1", "2 1");
         }
 
         @Test
