@@ -138,7 +138,11 @@
     <!-- Skips the steps that only the tests tagged "long" need. -->
     <long.skip>true</long.skip>
     <!-- The optimizing compiler costs more than it saves in a suite that computes for less than a minute. -->
-    <surefire.argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.argLine>
+    <surefire.argLine>${test.memory} -XX:TieredStopAtLevel=1</surefire.argLine>
+    <!-- Each server of a test loads its plugins again. Without the optimizing compiler, the JVM would have only 48 MB for their code,
+         and it would collect the whole heap each time that their classes need more room. Only Linux knows the option for huge pages. -->
+    <test.memory>-Xmx1g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
     <test.forks>1</test.forks>
     <!-- Ends a test that hangs. -->
     <test.timeout>5 m</test.timeout>
@@ -824,7 +828,7 @@
         <long.skip>false</long.skip>
         <test.timeout>2 h</test.timeout>
         <excludedGroups>chaos,bench</excludedGroups>
-        <surefire.argLine>-Xmx1g -XX:+UseSerialGC -Dmillrace.all=true</surefire.argLine>
+        <surefire.argLine>${test.memory} -Dmillrace.all=true</surefire.argLine>
       </properties>
     </profile>
     <!-- A test that -Dtest names runs also if it is tagged "long". -->
