@@ -100,6 +100,10 @@ public final class BinaryOutput {
     public void writeString(String text) throws ValueException {
         int start = size;
         int length = text.length();
+        if (Unicode.isWorthCopying(text)) {
+            writeBytes(Unicode.require(text).getBytes(UTF_8));
+            return;
+        }
         writeLong(length);
         reserve(length);
         byte[] target = bytes;
