@@ -41,8 +41,8 @@ final class KeyChanges {
         if (target.keys() == 0) {
             return;
         }
-        TopicPartition partition = Progress.partition(record);
-        if (target != lastTarget || !partition.equals(lastPartition)) {
+        if (target != lastTarget || lastPartition == null || !Progress.isIn(lastPartition, record)) {
+            TopicPartition partition = Progress.partition(record);
             var origin = new KeyLogs.Origin(
                     partition.topic(),
                     partition.partition(),

@@ -29,20 +29,25 @@ final class NetChanges {
     private final Set<TableName> mirrored = new HashSet<>();
     private boolean hasDeferrableKeys;
 
+    /** Most rows have the table of the one before, which spares the hash of its name. */
+    private @Nullable TableName lastAdded;
+
     NetChanges(ForeignKeys foreignKeys) {
         this.foreignKeys = foreignKeys;
     }
 
     /** Reads the table's foreign keys here, so that {@link #of} needs no database. */
     void addMirrored(TableName table) {
-        if (!mirrored.contains(table)) {
+        if (!table.equals(lastAdded) && !mirrored.contains(table)) {
             hasDeferrableKeys |= foreignKeys.of(table).stream().anyMatch(ForeignKey::deferrable);
             mirrored.add(table);
         }
+        lastAdded = table;
     }
 
     void forget() {
         mirrored.clear();
+        lastAdded = null;
         foreignKeys.forget();
     }
 
@@ -66,7 +71,7 @@ final class NetChanges {
     }
 
     List<SinkRow> of(List<SinkRow> rows) {
-        if (mirrored.isEmpty()) {
+        if (mirrored.isEmpty() || SinkRow.areAlikeWithGrowingIds(rows)) {
             return rows;
         }
         Map<TableName, List<SinkRow>> byTable = new LinkedHashMap<>();

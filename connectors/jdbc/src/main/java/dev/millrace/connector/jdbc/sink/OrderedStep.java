@@ -190,7 +190,8 @@ final class OrderedStep {
     private List<Item> writeRound(List<Item> items) {
         List<Change> changes = changesOf(items);
         if (phase == Phase.NETTING) {
-            Partitions.Move move = owner.move(items);
+            Partitions.Move move =
+                    parts.partitions().move(items.stream().map(Item::record).toList(), List.of());
             owner.transaction().start(SinkWriter.store(move, items), false).await();
             move.applied();
             items.stream()

@@ -112,7 +112,7 @@ final class Progress {
         return new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
     }
 
-    private static boolean isIn(TopicPartition partition, SinkRecord record) {
+    static boolean isIn(TopicPartition partition, SinkRecord record) {
         return partition.partition() == record.originalKafkaPartition()
                 && partition.topic().equals(record.originalTopic());
     }

@@ -9,7 +9,6 @@ import dev.millrace.rows.contract.end.Trait;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -204,13 +203,23 @@ final class StepWriter {
 
     /** Sends a chunk of the first attempt, and returns whether it was the last. */
     private boolean send(List<Item> items, boolean isLast) {
-        List<SinkRow> rows = parts.net.of(
-                items.stream().map(Item::row).filter(Objects::nonNull).toList());
-        if (!isLast && rows.stream().anyMatch(this::mayDeleteTooEarly)) {
+        List<SinkRecord> records = new ArrayList<>(items.size());
+        List<SinkRow> made = new ArrayList<>(items.size());
+        boolean hasDeletes = false;
+        for (Item item : items) { // One pass, since a chunk does not fit into the processor's cache.
+            SinkRow row = item.row();
+            records.add(item.record());
+            if (row != null) {
+                made.add(row);
+                hasDeletes |= row.action() == SinkRow.Action.DELETE;
+            }
+        }
+        List<SinkRow> rows = parts.net.of(made);
+        if (!isLast && hasDeletes && rows.stream().anyMatch(this::mayDeleteTooEarly)) {
             throw new GivenUpException("a delete must wait for later rows", false);
         }
         running.run();
-        Partitions.Move move = move(items);
+        Partitions.Move move = parts.partitions.move(records, List.of());
         HandleConsumer<SQLException> offsets = SinkWriter.store(move, items);
         BooleanSupplier isTaken = isLast && transaction == null && !replacement.isActive()
                 ? () -> items.isEmpty()
@@ -230,10 +239,6 @@ final class StepWriter {
         return (row.action() == SinkRow.Action.DELETE || row.action() == SinkRow.Action.DELETE_AS_SPELLED)
                 && (row.target().hasDeclaredKey()
                         || parts.net.isParent(row.target().table()));
-    }
-
-    Partitions.Move move(List<Item> items) {
-        return parts.partitions.move(items.stream().map(Item::record).toList(), List.of());
     }
 
     /** Returns the step's transaction, which begins at the first call. */
