@@ -74,6 +74,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Whether the worker has a part of a group. */
     private boolean owesCommit;
 
+    /** Whether the catalog may have changed since the last {@link #refresh}. */
+    private boolean mayBeAltered;
+
     private boolean isLoaded;
     private boolean isConsistent;
     private boolean hasCaughtUp;
@@ -356,15 +359,24 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         checkAtMs = nowMs + Math.min(CHECK_PAUSE_MS_MAX, Math.max(CHECK_MS, CHECK_PAUSE_PER_WORK * (nowMs - startMs)));
     }
 
-    /** Precedes the end of each batch, which would otherwise become a position without the changes that the log lacks. */
+    /**
+     * Precedes the end of each batch, which would otherwise become a position without the changes that the log lacks. While a table in use is queued
+     * for a reading, no batch is a true state anyway, and describing the tables after each alteration would delay the readings.
+     */
     private void refreshIfAltered() throws SQLException, InterruptedException {
-        if (isWhole && log.mayHaveNewVersions()) {
+        mayBeAltered |= isWhole && log.mayHaveNewVersions();
+        if (mayBeAltered && tables.all().stream().noneMatch(this::isQueued)) {
             refresh();
         }
     }
 
+    private boolean isQueued(MirroredTable table) {
+        return table.isOutdated() && !table.isNew && !readings.includes(table);
+    }
+
     @Override
     public void refresh() throws SQLException {
+        mayBeAltered = false;
         if (tables.refresh()) {
             if (readings.isOutdated()) {
                 send(List.of(readings.cancel(0)));
