@@ -285,6 +285,8 @@ final class SinkOffsets {
                         id,
                         partition,
                         offset.offset());
+            } else if (rereadsLastRecord(partition, offset.offset())) {
+                LOG.debug("Committed further already: task={} partition={}", id, partition);
             } else if (offset.offset() != committed.getOrDefault(partition, -1L)
                     || !annotated.metadata().equals(committedMetadata.getOrDefault(partition, ""))
                     || notInGroup.contains(partition)) {
@@ -292,6 +294,14 @@ final class SinkOffsets {
             }
         });
         return committable;
+    }
+
+    /**
+     * Our sinks start at their last written record, to recognize their topic. That record may have expired, and would count as lost if the
+     * group went back to it.
+     */
+    private boolean rereadsLastRecord(TopicPartition partition, long offset) {
+        return offset == accepted.confirmedEnd(partition) - 1 && offset < committed(partition);
     }
 
     private void noteCommitted(TopicPartition partition, OffsetAndMetadata offset) {

@@ -85,12 +85,7 @@ class SinkOffsetResetTest {
     @ParameterizedTest
     @CsvSource({"0,Lost up to 5 records", "2,Lost up to 3 records", "3,", "4,"})
     void a_target_that_has_gone_back_loses_the_records_that_it_had(long position, String warning) {
-        var before = newOffsets();
-        var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
-        before.add(Map.of(IN, 0L));
-        before.accepted().add(List.of(new ConsumedRecord(last, SchemaAndValue.NULL, SchemaAndValue.NULL, 0L, null)));
-        before.confirm(Map.of(IN, new OffsetAndMetadata(5)));
-        offsets.restore(Set.of(IN), null);
+        restartAfterRecordAt3();
 
         assignedBy("earliest").apply(new OffsetOutOfRangeException(Map.of(IN, position)));
 
@@ -98,6 +93,28 @@ class SinkOffsetResetTest {
         assertThat(warnings)
                 .map(line -> line.substring(0, line.indexOf(':')))
                 .isEqualTo(Stream.ofNullable(warning).toList());
+    }
+
+    @Test
+    void a_commit_before_the_first_fetch_does_not_lose_the_last_written_record() {
+        restartAfterRecordAt3();
+        SinkOffsetReset reset = assignedBy("earliest");
+        offsets.seek(IN, 3);
+
+        offsets.commitNow(offsets.delivered(Set.of(IN)));
+        reset.apply(new OffsetOutOfRangeException(Map.of(IN, 3L)));
+
+        assertThat(warnings).isEmpty();
+        assertThat(consumer.committed(Set.of(IN)).get(IN).offset()).isEqualTo(5);
+    }
+
+    private void restartAfterRecordAt3() {
+        var before = newOffsets();
+        var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
+        before.add(Map.of(IN, 0L));
+        before.accepted().add(List.of(new ConsumedRecord(last, SchemaAndValue.NULL, SchemaAndValue.NULL, 0L, null)));
+        before.confirm(Map.of(IN, new OffsetAndMetadata(5)));
+        offsets.restore(Set.of(IN), null);
     }
 
     @Test
