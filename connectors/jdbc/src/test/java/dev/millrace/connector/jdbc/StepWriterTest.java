@@ -74,6 +74,7 @@ class StepWriterTest {
         private JdbcSinkTask task;
         private long offset;
         private long nowMs;
+        private String insertMode = "upsert";
 
         Steps(TestDatabase kind) {
             this.kind = kind;
@@ -90,7 +91,7 @@ class StepWriterTest {
                     "pk.fields",
                     "id",
                     "insert.mode",
-                    "upsert",
+                    insertMode,
                     "delete.enabled",
                     "true",
                     FormerRows.SETTING,
@@ -332,6 +333,30 @@ class StepWriterTest {
 
             step("u1");
             assertThat(rows("t")).containsExactly("2 5");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_parent_that_is_deleted_and_inserted_waits_while_a_cascade_would_take_its_children(long memory) {
+            assumeSavepoints();
+            insertMode = "insert";
+            start(memory, """
+                    create table t (id int primary key, v int);
+                    create table u (id int primary key, v int, foreign key (v) references t (id) on delete cascade);
+                    insert into t values (1, 0), (2, 0), (3, 0);
+                    insert into u values (1, 1), (2, 2), (3, 2);
+                    """);
+            step("t2 u2 u3");
+            step("t3 t3=5");
+
+            assertThatThrownBy(() -> step("t1 t1=5"))
+                    .isInstanceOf(RetriableException.class)
+                    .hasMessageContaining("would cascade");
+            assertThat(rows("u")).containsExactly("1 1");
+
+            Copy.execute(sink.database, "drop table u");
+            step("t4=5");
+            assertThat(rows("t")).containsExactly("1 5", "3 5", "4 5");
         }
 
         @Test

@@ -67,8 +67,12 @@ final class BadRecords {
     }
 
     RetriableException awaitCorrection(Object refusal, Exception cause) {
+        return await(Code.BAD_ROW.of("{}; correct the row in its source, or the table{}", refusal, OR_TOLERATE), cause);
+    }
+
+    /** Returns the exception by which the task shows a problem, and tries again until it is gone. */
+    RetriableException await(Problem problem, @Nullable Exception cause) {
         context.timeout(config.retryBackoffMs());
-        Problem problem = Code.BAD_ROW.of("{}; correct the row in its source, or the table{}", refusal, OR_TOLERATE);
         return new RetriableException(problem.toString(), problem.toException(cause));
     }
 

@@ -47,8 +47,11 @@ record CascadingKeys(Database database, List<ForeignKey> keys) {
                 .findFirst();
     }
 
-    /** Returns whether a delete by key would change other rows. */
+    /** Returns whether a delete would change other rows. */
     boolean reachRowsFrom(SinkRow delete) {
+        if (delete.deletesByValues()) {
+            return childOf(delete).isPresent();
+        }
         Dialect dialect = database.dialect();
         List<String> columns = delete.target().identity();
         Key deleted = delete.valuesOf(columns);

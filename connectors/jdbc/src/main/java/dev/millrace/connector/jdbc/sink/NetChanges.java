@@ -55,6 +55,17 @@ final class NetChanges {
         return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table));
     }
 
+    /** Returns whether a delete that may cascade comes before a write, which could be its row's new version or move its children. */
+    boolean cascadesBeforeWrite(List<SinkRow> rows) {
+        return rows.stream()
+                .dropWhile(row -> !isDelete(row) || !hasCascade(row.target().table()))
+                .anyMatch(row -> !isDelete(row) && row.action() != SinkRow.Action.DELETE_AS_SPELLED);
+    }
+
+    private boolean hasCascade(TableName table) {
+        return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table) && !key.restrictsDeletes());
+    }
+
     /** Counts the tables that foreign keys lead to from a table, and that table itself. */
     int countWithAncestors(TableName table) {
         List<TableName> found = new ArrayList<>();

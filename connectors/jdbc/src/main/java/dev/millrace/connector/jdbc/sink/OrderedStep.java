@@ -14,6 +14,7 @@ import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SinkStep;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,6 +208,7 @@ final class OrderedStep {
         makeRoom(lateDeletes);
         List<Change> due = new ArrayList<>();
         for (Change change : changes.subList(0, changes.size() - later.size())) {
+            requireNoEarlyCascade(change.row);
             (cascadesTooEarly(change.row) ? later : due).add(change);
         }
         writeHalving(due, later);
@@ -249,6 +251,26 @@ final class OrderedStep {
     /** The children of a deleted row may belong to a refused one, which is to take its unique value. A cascade would lose them. */
     private boolean cascadesTooEarly(SinkRow row) {
         return before.hasRefusedUpserts && isKeyedDelete(row) && cascades(row);
+    }
+
+    /** Without a key to upsert by, an update is a delete and an insert. Its cascade would take children that the source keeps. */
+    private void requireNoEarlyCascade(SinkRow row) {
+        if (row.action() != SinkRow.Action.DELETE || isKeyedDelete(row)) {
+            return;
+        }
+        TableName table = row.target().table();
+        boolean hasWrites = parts.net().keysOf(table).stream()
+                .anyMatch(key -> key.parent().equals(table)
+                        && (lastTargets.containsKey(table) || lastTargets.containsKey(key.child())));
+        if (hasWrites && cascades(row)) {
+            throw parts.badRecords()
+                    .await(
+                            Code.BAD_ROW.of(
+                                    "a delete in table {} would cascade to rows that the source may keep, since the sink does not upsert there by a key of"
+                                            + " the source; drop the foreign key, or make it deferrable and without ON DELETE",
+                                    parts.database().terms().of(table)),
+                            null);
+        }
     }
 
     private boolean cascades(SinkRow row) {

@@ -215,7 +215,8 @@ final class StepWriter {
             }
         }
         List<SinkRow> rows = parts.net.of(made);
-        if (!isLast && hasDeletes && rows.stream().anyMatch(this::mayDeleteTooEarly)) {
+        if (hasDeletes
+                && (isLast ? parts.net.cascadesBeforeWrite(rows) : rows.stream().anyMatch(this::mayDeleteTooEarly))) {
             throw new GivenUpException("a delete must wait for later rows", false);
         }
         running.run();
