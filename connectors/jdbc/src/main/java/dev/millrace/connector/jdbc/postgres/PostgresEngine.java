@@ -233,7 +233,7 @@ final class PostgresEngine extends PostgresCatalog {
 
     @Override
     public void refill(Handle handle, List<Refill> refills) throws SQLException {
-        new FrozenRefill(this, handle).run(refills);
+        new InPlaceRefill(this, handle).run(refills);
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.jdbi.v3.core.JdbiException;
  * Refills tables in place. After TRUNCATE or a change of type, a table looks empty to a transaction with an earlier snapshot, unless its rows are
  * frozen. Only COPY freezes them. Where DELETE does no harm, it is used instead, and such a transaction keeps the old rows.
  */
-record FrozenRefill(PostgresEngine engine, Handle handle) {
+record InPlaceRefill(PostgresEngine engine, Handle handle) {
     /** A reader may lock the tables in another order. Short waits give way to it before the server ends it for a deadlock. */
     private static final List<Integer> LOCK_WAITS_MS = List.of(50, 50, 50, 50, 200, 200, 200, 200, 400, 400, 4_000);
 
