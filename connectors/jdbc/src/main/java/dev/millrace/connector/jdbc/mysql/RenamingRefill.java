@@ -4,18 +4,20 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills an altered copy of each table, which has its indexes, and swaps their names at once. Triggers and foreign keys would stay with the old table.
+ * Fills an altered copy of each table, which has its indexes, and swaps all their names in one statement. Triggers and foreign keys would stay with the old table.
  * With those, the copy only proves that the change works, which is then made in place, with a {@link TableBackup}.
  */
 record RenamingRefill(MySqlEngine engine, Handle handle) {
@@ -38,32 +40,51 @@ record RenamingRefill(MySqlEngine engine, Handle handle) {
         String usualWait = texts("SELECT @@lock_wait_timeout").get(0);
         execute("SET lock_wait_timeout = " + LOCK_WAIT_SECONDS);
         try {
-            refills.forEach(this::run);
+            replaceAll(refills);
         } finally {
             execute("SET lock_wait_timeout = " + usualWait);
         }
     }
 
-    private void run(Refill refill) {
-        TableName name = refill.table();
-        TableName copy = TableName.in(name.schema(), refill.shadow().table() + "_copy");
-        TableName old = TableName.in(name.schema(), refill.shadow().table() + "_old");
-        String table = quote(name);
-        String cleanUp = "DROP TABLE IF EXISTS " + quote(copy) + ", " + quote(old);
-        refill.dropped().forEach(column -> requireNoTrigger(name, column));
+    private void replaceAll(List<Refill> refills) {
+        String cleanUp = refills.stream()
+                .map(refill -> quote(copyOf(refill)) + ", " + quote(backupOf(refill)))
+                .collect(Collectors.joining(", ", "DROP TABLE IF EXISTS ", ""));
         execute(cleanUp);
         try {
-            execute("CREATE TABLE " + quote(copy) + " LIKE " + table);
-            engine.foreignKeys(handle, name).forEach(key -> execute("ALTER TABLE " + quote(copy) + " ADD " + key));
-            alterAndFill(refill, copy);
-            if (texts(ATTACHMENTS, name.schema(), name.table()).isEmpty()) {
-                execute("RENAME TABLE %s TO %s, %s TO %1$s".formatted(table, quote(old), quote(copy)));
-            } else {
-                new TableBackup(engine, handle, refill, old).guard(() -> alterAndFill(refill, name));
+            refills.forEach(this::fillCopy);
+            List<String> swaps = new ArrayList<>();
+            for (Refill refill : refills) {
+                TableName name = refill.table();
+                if (texts(ATTACHMENTS, name.schema(), name.table()).isEmpty()) {
+                    swaps.add("%s TO %s, %s TO %1$s"
+                            .formatted(quote(name), quote(backupOf(refill)), quote(copyOf(refill))));
+                } else {
+                    new TableBackup(engine, handle, refill, backupOf(refill)).guard(() -> alterAndFill(refill, name));
+                }
+            }
+            if (!swaps.isEmpty()) {
+                execute("RENAME TABLE " + String.join(", ", swaps));
             }
         } finally {
             execute(cleanUp);
         }
+    }
+
+    private void fillCopy(Refill refill) {
+        String copy = quote(copyOf(refill));
+        refill.dropped().forEach(column -> requireNoTrigger(refill.table(), column));
+        execute("CREATE TABLE " + copy + " LIKE " + quote(refill.table()));
+        engine.foreignKeys(handle, refill.table()).forEach(key -> execute("ALTER TABLE " + copy + " ADD " + key));
+        alterAndFill(refill, copyOf(refill));
+    }
+
+    private static TableName copyOf(Refill refill) {
+        return TableName.in(refill.table().schema(), refill.shadow().table() + "_copy");
+    }
+
+    private static TableName backupOf(Refill refill) {
+        return TableName.in(refill.table().schema(), refill.shadow().table() + "_old");
     }
 
     /** The server would drop the column, and then refuse each row. */

@@ -255,13 +255,22 @@ public final class ShadowTables {
         growth.forget();
         Map<String, TableNote> byName = notes.own().stream()
                 .collect(Collectors.toMap(note -> note.origin().name(), note -> note));
+        Map<TableNote, TableNote> shadows = new LinkedHashMap<>();
         for (TableNote note : byName.values()) {
             TableNote shadow = byName.get(shadowOf(note.name()).toString());
-            if (shadow == null || !isChosen.test(note.name())) {
-                continue;
+            if (shadow != null && isChosen.test(note.name())) {
+                shadows.put(note, shadow);
             }
+        }
+        List<Refill> refills = shadows.entrySet().stream()
+                .filter(each -> each.getValue().filled())
+                .flatMap(each -> refill(each.getKey().name()).stream())
+                .toList();
+        if (!refills.isEmpty()) {
+            explained(refills, database::defineAll);
+        }
+        shadows.forEach((note, shadow) -> {
             if (shadow.filled()) {
-                refill(note.name()).map(List::of).ifPresent(refills -> explained(refills, database::defineAll));
                 TableNote.Made made = Objects.requireNonNull(shadow.made());
                 List<String> types = List.copyOf(ColumnGrowth.typesOf(Stream.of(note, shadow)));
                 notes.put(shadow.with(note.origin(), note.name())
@@ -270,7 +279,7 @@ public final class ShadowTables {
             }
             database.define("DROP TABLE IF EXISTS " + statements.quote(shadow.name()));
             notes.remove(shadow);
-        }
+        });
         growth.forget();
         open.keySet().removeIf(isChosen);
     }
