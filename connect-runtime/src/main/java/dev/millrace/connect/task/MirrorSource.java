@@ -3,6 +3,8 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +35,15 @@ public final class MirrorSource {
 
     void start(boolean allowsLog, long retriedMs) {
         Map<String, String> settings = new HashMap<>(context.configs());
-        settings.put(Mirror.RETRIED_MS, Long.toString(retriedMs));
         if (!allowsLog) {
             settings.put(Mirror.USES_LOG, "false");
         }
         SourceTask task = tasks.get();
+        if (task instanceof TableSourceTask tables) {
+            tables.initializeMirror(cluster, Duration.ofMillis(retriedMs));
+        }
         vitals.observe(task);
-        instance.start(task, new SourceContext(settings, context.offsetStorageReader(), null, metrics), cluster);
+        instance.start(task, new SourceContext(settings, context.offsetStorageReader(), null, metrics));
     }
 
     boolean isReading() {

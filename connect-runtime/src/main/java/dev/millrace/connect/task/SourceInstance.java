@@ -38,13 +38,9 @@ public final class SourceInstance {
         this.topics = metrics.metricName("topics", "", new LinkedHashMap<>());
     }
 
-    /** @param mirrorCluster null unless the worker compares the task's rows */
-    public void start(SourceTask next, SourceTaskContext context, @Nullable String mirrorCluster) {
+    public void start(SourceTask next, SourceTaskContext context) {
         task = next;
         next.initialize(context);
-        if (mirrorCluster != null && next instanceof TableSourceTask tables) {
-            tables.initializeMirror(mirrorCluster);
-        }
         next.start(context.configs());
     }
 

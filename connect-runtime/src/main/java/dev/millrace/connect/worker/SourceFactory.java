@@ -186,7 +186,7 @@ record SourceFactory(
                 delivery.prepare();
             }
             vitals.observe(task);
-            instance.start(task, context, null);
+            instance.start(task, context);
         } catch (RuntimeException e) {
             closeAfter(workerTask, e);
             throw e;

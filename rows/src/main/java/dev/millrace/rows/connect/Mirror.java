@@ -20,9 +20,6 @@ public final class Mirror {
     /** The setting by which a mirror that follows does without its database's log. */
     public static final String USES_LOG = "mirror.log";
 
-    /** The setting by which the worker tells a task for how long its comparison has been starting over. */
-    public static final String RETRIED_MS = "mirror.retried.ms";
-
     /** The worker's setting for whether the name of a replication slot depends on the cluster. */
     public static final String SLOT_PER_CLUSTER = "mirror.slot.per.cluster";
 

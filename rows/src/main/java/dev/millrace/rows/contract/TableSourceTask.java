@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
@@ -15,20 +16,28 @@ public abstract class TableSourceTask extends SourceTask implements Contact.Owne
 
     private final Contact contact = new Contact();
     private @Nullable String mirrorCluster;
+    private Duration mirrorRetried = Duration.ZERO;
 
     /**
      * Tells the task before its start that the worker runs it as a mirror. The task then follows a log, or returns all rows or fails. For
      * each comparison, the worker starts a new task.
      *
      * @param cluster tells this group of workers from others that mirror the same source; may be empty
+     * @param retried for how long earlier tasks have tried this comparison, and started over
      */
-    public final void initializeMirror(String cluster) {
+    public final void initializeMirror(String cluster, Duration retried) {
         mirrorCluster = cluster;
+        mirrorRetried = retried;
     }
 
-    /** Returns the argument of {@link #initializeMirror}; null if the worker compares no rows. */
+    /** Returns the cluster of {@link #initializeMirror}; null if the worker compares no rows. */
     protected final @Nullable String mirrorCluster() {
         return mirrorCluster;
+    }
+
+    /** Returns the time of {@link #initializeMirror}. */
+    protected final Duration mirrorRetried() {
+        return mirrorRetried;
     }
 
     /** Returns the next events; none if nothing comes within a fraction of a second. */

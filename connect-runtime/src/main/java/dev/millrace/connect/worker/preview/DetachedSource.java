@@ -6,6 +6,8 @@ import dev.millrace.connect.task.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.TableSourceTask;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,10 +63,11 @@ public final class DetachedSource implements AutoCloseable {
             var own = new PluginMetricsImpl(metrics, Map.of("task", Integer.toString(tasks.size())));
             var task = new SourceInstance(metrics, own);
             held.add(task::stop);
-            task.start(
-                    (SourceTask) plugins.newTask(taskConfig, plugin),
-                    new SourceContext(taskConfig, offsets, null, own),
-                    Mirror.isEnabled(config) ? "" : null);
+            var reader = (SourceTask) plugins.newTask(taskConfig, plugin);
+            if (Mirror.isEnabled(config) && reader instanceof TableSourceTask tables) {
+                tables.initializeMirror("", Duration.ZERO);
+            }
+            task.start(reader, new SourceContext(taskConfig, offsets, null, own));
             tasks.add(task);
         }
         return tasks;

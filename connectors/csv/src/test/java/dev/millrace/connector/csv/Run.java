@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv;
 
 import dev.millrace.rows.connect.Mirror;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class Run implements AutoCloseable {
         this.task = task;
         task.initialize(offsets);
         if (Mirror.isEnabled(settings)) {
-            task.initializeMirror("");
+            task.initializeMirror("", Duration.ZERO);
         }
         task.start(settings);
     }

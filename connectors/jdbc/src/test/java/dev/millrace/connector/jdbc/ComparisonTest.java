@@ -78,7 +78,7 @@ class ComparisonTest {
 
         @Test
         void a_reading_goes_on_with_a_warning_if_earlier_ones_have_started_over_for_long() {
-            source.set("mirror.retried.ms=20000");
+            source.retried = Duration.ofSeconds(20);
             readFirstRow();
             sql("update savings set v = 1");
 

@@ -8,6 +8,7 @@ import dev.millrace.rows.contract.MirrorOffsetReader;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
 import dev.millrace.testing.Patience;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +37,8 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
     /** That of a worker that compares rows; null for Kafka Connect. */
     String cluster = "";
 
+    Duration retried = Duration.ZERO;
+
     private TableSourceTask task;
 
     /** Takes settings as NAME=VALUE. */
@@ -63,7 +66,7 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
         task = new JdbcSourceTask();
         task.initialize(this);
         if (cluster != null && Mirror.isEnabled(settings)) {
-            task.initializeMirror(cluster);
+            task.initializeMirror(cluster, retried);
         }
         task.start(settings);
         return this;

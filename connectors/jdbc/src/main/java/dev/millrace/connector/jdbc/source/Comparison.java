@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.connect.errors.RetriableException;
 
@@ -30,9 +30,9 @@ final class Comparison {
     private Phase phase;
     private long startMs;
 
-    Comparison(Session session, SourceConfig config) {
+    Comparison(Session session, SourceConfig config, Duration retried) {
         this.session = session;
-        this.retriedMs = Long.parseLong(config.originalsStrings().getOrDefault(Mirror.RETRIED_MS, "0"));
+        this.retriedMs = retried.toMillis();
         this.phase = config.isMirror ? Phase.DUE : Phase.OVER;
     }
 

@@ -111,7 +111,8 @@ public final class JdbcSourceTask extends TableSourceTask {
             TableDiscovery discovery = new TableDiscovery(config, relations, factory);
             topics = discovery::topics;
             remainingRows = factory::remainingRows;
-            ScanScheduler scheduler = new ScanScheduler(config, relations.session(), discovery, clock);
+            var comparison = new Comparison(relations.session(), config, mirrorRetried());
+            ScanScheduler scheduler = new ScanScheduler(config, database, discovery, comparison, clock);
             long pauseMs = 0;
             while (!queue.awaitClose(pauseMs)) {
                 pauseMs = scheduler.step();

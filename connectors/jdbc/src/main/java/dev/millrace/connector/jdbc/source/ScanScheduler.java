@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
-import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -37,10 +36,15 @@ final class ScanScheduler {
     private boolean turnHasFailed;
     private int failures;
 
-    ScanScheduler(SourceConfig config, Session session, TableDiscovery discovery, InstantSource clock) {
+    ScanScheduler(
+            SourceConfig config,
+            Database database,
+            TableDiscovery discovery,
+            Comparison comparison,
+            InstantSource clock) {
         this.config = config;
-        this.database = session.database();
-        this.comparison = new Comparison(session, config);
+        this.database = database;
+        this.comparison = comparison;
         this.discovery = discovery;
         this.clock = clock;
     }
