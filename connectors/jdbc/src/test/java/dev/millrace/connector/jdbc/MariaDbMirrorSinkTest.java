@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -17,6 +18,28 @@ class MariaDbMirrorSinkTest extends MirrorSinkSuite {
 
     MariaDbMirrorSinkTest() {
         super(TestDatabase.MARIADB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"t", "u"})
+    void no_table_is_swapped_before_the_others(String refusing) {
+        Set<String> both = Set.of("t", "u");
+        source("id int primary key, v int, gone int", "(1, 5, 5)");
+        Copy.execute(copy.from, "rename table t to u");
+        read("u");
+        write();
+        target("alter table " + refusing + " add constraint small check (v < 6)");
+        retire(both);
+        source("id int primary key, v int", "(1, 6)");
+        Copy.execute(copy.from, "drop table u;\nrename table t to u");
+        read("u");
+
+        assertThatThrownBy(() -> step(both, () -> {})).hasMessageContaining("stay");
+        assertThat(rows("select t.v, u.v from t, u")).containsExactly("5 5");
+
+        target("alter table " + refusing + " drop constraint small");
+        write();
+        assertThat(rows("select * from t, u")).containsExactly("1 6 1 6");
     }
 
     @Test

@@ -242,6 +242,27 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void the_update_of_a_parent_without_a_key_waits_while_a_cascade_would_take_its_children() {
+        assumeTrue(kind != TestDatabase.DUCKDB && kind != TestDatabase.SQLITE, "nothing cascades there by default");
+        target("""
+                create table t (code int unique, v int);
+                create table children (code int, foreign key (code) references t (code) on delete cascade)
+                """);
+        source("code int, v int", "(1, 5)");
+        write();
+        target("insert into children values (1)");
+        delete(copy.topics.get("t").get(0), 0);
+        source("code int, v int", "(1, 6)");
+
+        assertThatThrownBy(this::step).isInstanceOf(RetriableException.class).hasMessageContaining("would cascade");
+        assertThat(rows("select * from children")).containsExactly("1");
+
+        target("drop table children");
+        step();
+        assertThat(rows("select * from t")).containsExactly("1 6");
+    }
+
+    @Test
     void an_empty_table_gets_a_new_column() {
         source("id int primary key", "");
         write();
@@ -254,13 +275,20 @@ abstract class MirrorSinkSuite {
 
     /** Retires the rows of t, and begins its topic again, as a reload does. */
     void retire() {
-        try (SinkTarget target = new JdbcSinkConnector().openTarget(copy.sink)) {
-            Retirement list = target.retire("t");
-            copy.topics.get("t").forEach(record -> list.add(target.expect(record)));
-            list.finish();
+        retire(Set.of("t"));
+    }
+
+    void retire(Set<String> topics) {
+        for (String topic : topics) {
+            try (SinkTarget target = new JdbcSinkConnector().openTarget(copy.sink)) {
+                Retirement list = target.retire(topic);
+                copy.topics.get(topic).forEach(record -> list.add(target.expect(record)));
+                list.finish();
+            }
+            new JdbcSinkConnector()
+                    .alterOffsets(copy.sink, Collections.singletonMap(new TopicPartition(topic, 0), null));
+            copy.topics.get(topic).clear();
         }
-        new JdbcSinkConnector().alterOffsets(copy.sink, Collections.singletonMap(new TopicPartition("t", 0), null));
-        copy.topics.get("t").clear();
         copy.topicId += "+";
     }
 
@@ -273,19 +301,25 @@ abstract class MirrorSinkSuite {
     }
 
     boolean step(Runnable beforeBatch) {
+        return step(Set.of("t"), beforeBatch);
+    }
+
+    boolean step(Set<String> topics, Runnable beforeBatch) {
         Worker worker = Worker.strict();
         worker.topicId = copy.topicId;
-        worker.mirrored = Set.of("t");
+        worker.mirrored = topics;
         var task = new JdbcSinkTask(new Sink.Host(() -> 0, 1));
         task.initialize(worker);
         task.start(copy.sink);
         try {
-            task.open(IntStream.range(0, partitions)
-                    .mapToObj(number -> new TopicPartition("t", number))
+            task.open(topics.stream()
+                    .flatMap(topic ->
+                            IntStream.range(0, partitions).mapToObj(number -> new TopicPartition(topic, number)))
                     .toList());
-            List<SinkRecord> due = copy.topics.get("t").stream()
+            List<SinkRecord> due = topics.stream()
+                    .flatMap(topic -> copy.topics.get(topic).stream())
                     .filter(record -> record.kafkaOffset()
-                            >= worker.rewinds.get(new TopicPartition("t", record.kafkaPartition())))
+                            >= worker.rewinds.get(new TopicPartition(record.topic(), record.kafkaPartition())))
                     .toList();
             return new TestStep(due, 0).deliver(worker, task, beforeBatch);
         } finally {
