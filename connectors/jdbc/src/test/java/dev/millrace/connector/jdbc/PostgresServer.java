@@ -28,8 +28,9 @@ public final class PostgresServer {
         static final EmbeddedPostgres SERVER = start();
 
         private static EmbeddedPostgres start() {
-            // In this folder, the library removes servers that a killed JVM has left.
-            File folder = new File(System.getProperty("java.io.tmpdir"), "embedded-pg/" + UUID.randomUUID());
+            // In its own folder, the library stops each old server whose file is not locked. A JVM loses that lock
+            // when it starts a second server, and the tests of another JVM would then stop this one.
+            File folder = new File(System.getProperty("java.io.tmpdir"), "postgres-" + UUID.randomUUID());
             try {
                 return EmbeddedPostgres.builder()
                         .setDataDirectory(folder)
