@@ -35,7 +35,7 @@ public abstract class TableSourceTask extends SourceTask implements Contact.Owne
         return mirrorCluster;
     }
 
-    /** Returns the time of {@link #initializeMirror}. */
+    /** Returns for how long earlier tasks have tried the present comparison. */
     protected final Duration mirrorRetried() {
         return mirrorRetried;
     }

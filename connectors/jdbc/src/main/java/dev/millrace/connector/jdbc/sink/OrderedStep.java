@@ -208,7 +208,7 @@ final class OrderedStep {
         makeRoom(lateDeletes);
         List<Change> due = new ArrayList<>();
         for (Change change : changes.subList(0, changes.size() - later.size())) {
-            requireNoEarlyCascade(change.row);
+            requireNoCascadeWithoutKey(change.row);
             (cascadesTooEarly(change.row) ? later : due).add(change);
         }
         writeHalving(due, later);
@@ -254,7 +254,7 @@ final class OrderedStep {
     }
 
     /** Without a key to upsert by, an update is a delete and an insert. Its cascade would take children that the source keeps. */
-    private void requireNoEarlyCascade(SinkRow row) {
+    private void requireNoCascadeWithoutKey(SinkRow row) {
         if (row.action() != SinkRow.Action.DELETE || isKeyedDelete(row)) {
             return;
         }
