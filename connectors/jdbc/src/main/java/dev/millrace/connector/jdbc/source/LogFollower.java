@@ -80,6 +80,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private boolean isLoaded;
     private boolean isConsistent;
     private boolean hasCaughtUp;
+private boolean hasWarnedOfEarlyValues;
     private long wholeAtMs;
     private long sentAtMs;
     private long checkAtMs;
@@ -252,7 +253,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private void take(LogEvent event, long nowMs) throws SQLException {
         if (event instanceof LogEvent.Commit commit) {
             wholeAtMs = backlogMark.getAsBoolean() ? wholeAtMs : nowMs;
-            isWhole = isWhole || (groupMark.getAsBoolean() && (commit.isExact() || nowMs - wholeAtMs > INEXACT_MS));
+            isWhole = isWhole || (groupMark.getAsBoolean() && endsGroup(commit, nowMs));
             if (commit.timeMs() != 0) {
                 status.readUntilMs = commit.timeMs() - serverAheadMs;
             }
@@ -276,7 +277,17 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
     }
 
-    /** Returns the table of a change; null if the change is left out. */
+    private boolean endsGroup(LogEvent.Commit commit, long nowMs) {
+boolean isOverdue = !commit.isExact() && nowMs - wholeAtMs > INEXACT_MS;
+if (isOverdue && !hasWarnedOfEarlyValues) {
+hasWarnedOfEarlyValues = true;
+Code.INCOMPLETE_TARGET.warn("Readers may see a generated or long value before the rest of its transaction, since the log lacks it and its row changes without a pause;"
+ + " give a table without generated columns REPLICA IDENTITY FULL.");
+}
+return commit.isExact() || isOverdue;
+}
+
+/** Returns the table of a change; null if the change is left out. */
     private @Nullable MirroredTable changed(TableName name, long nowMs) {
         MirroredTable table = tables.get(name);
         if (table == null || table.state == State.MUTED) {
