@@ -23,9 +23,14 @@ public enum Code {
     LEFT_OUT,
     STALE_OFFSETS,
     INCOMPLETE_TARGET,
+    NEEDS_REPAIR,
+    FAILED_CHECK,
+    STALE,
     HELD_BACK,
     NO_CHANGE_LOG,
     RETAINED_LOG,
+    LOW_DISK,
+    FULL_DISK,
     OUT_OF_MEMORY,
     OTHER;
 
