@@ -65,4 +65,8 @@ public interface TableSinkContext {
     default boolean awaitCorrection(SinkRecord refused) {
         return false;
     }
+
+    default TargetFigures figures() {
+        return new TargetFigures();
+    }
 }

@@ -9,6 +9,7 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.jdbc.sql.OwnTables;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +72,25 @@ abstract class SinkSuite {
     void inserts_a_row_for_each_record() {
         sink.start(tolerant).put(List.of(order(0, 1, "axe 😀", 2), order(1, 2, null, 3)));
         assertThat(orders()).containsExactly("1 axe 😀 2", "2 null 3");
+    }
+
+    @Test
+    void tells_its_worker_the_rows_and_its_readers_the_freshness() {
+        for (long id = 0; id < 2; id++) {
+            tolerant.figures.setFreshness(Map.of("orders", 1_700_000_000_900L + 1_000 * id));
+            JdbcSinkTask task = sink.start(
+                    tolerant, "exactly.once", "true", "freshness.enable", "true", "table.description", "true");
+            task.put(List.of(order(id)));
+            task.flush(Map.of());
+            task.stop();
+        }
+
+        assertThat(tolerant.figures.rows()).isEqualTo(Map.of("orders", 2L));
+        String table = sink.catalog(catalog -> catalog.folded(OwnTables.FRESHNESS));
+        assertThat(sink.texts("SELECT lower(table_name), as_of FROM " + table))
+                .singleElement()
+                .asString()
+                .endsWith("orders 1700000001");
     }
 
     @Test

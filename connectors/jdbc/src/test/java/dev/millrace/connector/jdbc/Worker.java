@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc;
 
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.TargetFigures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     final List<String> reasons = new ArrayList<>();
     Set<String> mirrored = Set.of();
     SinkStep step;
+    final TargetFigures figures = new TargetFigures();
     Set<String> replaced = Set.of();
     long timeoutMs = -1;
 
@@ -151,5 +153,10 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     @Override
     public PluginMetrics pluginMetrics() {
         return new PluginMetricsImpl(new Metrics(), Map.of());
+    }
+
+    @Override
+    public TargetFigures figures() {
+        return figures;
     }
 }

@@ -6,7 +6,7 @@ import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.dialect.FileUrl;
 import dev.millrace.connector.jdbc.dialect.Login;
-import dev.millrace.connector.jdbc.source.TableFilter;
+import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.rows.contract.end.SqlAccess;
@@ -141,7 +141,7 @@ final class JdbcUrls extends EndType implements SqlAccess {
 
     @Override
     public boolean isInternal(String table) {
-        return table.equalsIgnoreCase(TableFilter.SINK_OFFSETS);
+        return OwnTables.include(table);
     }
 
     @Override

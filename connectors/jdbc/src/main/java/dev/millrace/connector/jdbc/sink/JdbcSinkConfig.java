@@ -17,6 +17,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.contract.end.Trait;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -128,6 +129,13 @@ public final class JdbcSinkConfig {
                 settings.getBoolean(SinkSettings.EVOLVE_REQUIRED),
                 upper(SinkSettings.QUOTE).equals("NEVER"),
                 connection.zone());
+    }
+
+    /** In a file, the writes of an idle sink would meet the locks of its readers. */
+    boolean writesFreshness() {
+        return Objects.requireNonNullElseGet(
+                settings.getBoolean(SinkSettings.FRESHNESS),
+                () -> !dialect().traits(connection().url()).contains(Trait.IN_PROCESS));
     }
 
     boolean usesDescriptions() {

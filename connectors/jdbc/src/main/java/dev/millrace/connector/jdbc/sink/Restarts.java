@@ -140,7 +140,11 @@ final class Restarts {
     }
 
     private void warnOfOverwriting(StaleMark stale) {
-        if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
+        if (stale.cause() == StaleMark.Cause.LOST_RECORDS) {
+            Code.NEEDS_REPAIR.warn(
+                    "The target has records that its topics have lost, as on a restored server, so it may keep rows that the source has deleted;"
+                            + " run millrace verify --repair");
+        } else if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
             warnedOfOverwriting = true;
             Code.INCOMPLETE_TARGET.warn(
                     "The target has rows from an earlier run, server or topic. {} and any other new topic are written from"

@@ -78,6 +78,7 @@ public final class Sink implements TableWriter {
     private final WriteBehind behind;
     private final StepWriter steps;
     private final DescribedTables described;
+    private final @Nullable TableReports reports;
 
     /** The topics whose first partition this task has. It looks after their tables. */
     private final Set<String> ownTopics = new HashSet<>();
@@ -111,6 +112,10 @@ public final class Sink implements TableWriter {
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
         this.steps = new StepWriter(writer.parts(), config, host);
+        this.reports = stored == null
+                ? null
+                : new TableReports(
+                        database, config, stored, TableSinkContext.of(context).figures(), clockMs);
         this.checkedMs = clockMs.getAsLong();
     }
 
@@ -317,6 +322,9 @@ public final class Sink implements TableWriter {
             partitions.reload();
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
+            if (reports != null) {
+                reports.update(ownTopics);
+            }
         } catch (JdbiException e) {
             if (!database.isTransient(e)) {
                 throw e;

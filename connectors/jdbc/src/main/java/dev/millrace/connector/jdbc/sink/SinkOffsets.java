@@ -115,7 +115,7 @@ final class SinkOffsets {
     boolean createTable() {
         boolean missing = !findTable();
         if (missing) {
-            database.define(definition(), this::findTable);
+            database.define(definition(database, config.offsetsTable(), COLUMNS), this::findTable);
         }
         if (missing && !findTable()) {
             throw Code.INVALID_SETTING.error(
@@ -152,7 +152,7 @@ final class SinkOffsets {
 
     private String addition(Column column) {
         try {
-            return dialect.engine().addColumn(table, folded(column), ZoneOffset.UTC);
+            return dialect.engine().addColumn(table, folded(database, column), ZoneOffset.UTC);
         } catch (ValueException e) {
             throw new IllegalStateException("these columns have no defaults", e);
         }
@@ -176,12 +176,15 @@ final class SinkOffsets {
         return names;
     }
 
-    private String definition() {
+    /** Returns the statement that creates one of the sink's own tables. */
+    static String definition(Database database, TableName name, List<Column> unfolded) {
         try {
-            List<Column> columns = COLUMNS.stream().map(this::folded).toList();
-            return dialect.engine()
+            List<Column> columns =
+                    unfolded.stream().map(column -> folded(database, column)).toList();
+            return database.dialect()
+                    .engine()
                     .createTable(
-                            new TableName(config.offsetsTable().parts().stream()
+                            new TableName(name.parts().stream()
                                     .map(database.catalog()::folded)
                                     .toList()),
                             columns,
@@ -192,7 +195,7 @@ final class SinkOffsets {
         }
     }
 
-    private Column folded(Column column) {
+    private static Column folded(Database database, Column column) {
         return new Column(database.catalog().folded(column.name()), column.type(), column.key());
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class SinkSettings {
     static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
     static final String FOREIGN_KEY_WAIT_MS = "foreign.key.wait.ms";
     static final String EXACTLY_ONCE = "exactly.once";
+    static final String FRESHNESS = "freshness.enable";
     static final String OFFSETS_TABLE = "exactly.once.table";
     public static final String OFFSET_RESET = "exactly.once.offset.reset";
     static final String IDLE_TIMEOUT_MS = "exactly.once.idle.timeout.ms";
@@ -226,9 +228,15 @@ public final class SinkSettings {
                     ConfigDef.Importance.MEDIUM,
                     "Whether offsets are stored in the database, in the same transaction as the rows, so that no row is duplicated or lost.")
             .define(
+                    FRESHNESS,
+                    ConfigDef.Type.BOOLEAN,
+                    null,
+                    ConfigDef.Importance.LOW,
+                    "Whether a pipeline's sink keeps the table millrace_freshness, for the readers of its target. Without it, only in a database server. Needs exactly.once.")
+            .define(
                     OFFSETS_TABLE,
                     ConfigDef.Type.STRING,
-                    "MILLRACE_SINK_OFFSETS",
+                    OwnTables.OFFSETS,
                     new ConfigDef.NonEmptyString(),
                     ConfigDef.Importance.LOW,
                     "The table of the offsets of exactly.once. A row holds connector, topic, partition, the next offset,"

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
@@ -25,7 +26,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 /** Selects tables by the lists in the settings, and deals them out to tasks. Names match in any letter case. */
 public final class TableFilter {
 
-    public static final String SINK_OFFSETS = "MILLRACE_SINK_OFFSETS";
     private static final Set<String> ALL_TYPES =
             Set.of("TABLE", Catalog.PARTITIONED, "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW", Catalog.SHADOW);
 
@@ -117,7 +117,7 @@ public final class TableFilter {
         return (isNamed ? ALL_TYPES : types).contains(type)
                 && (included.isEmpty() || included.stream().anyMatch(table::matches))
                 && !excludes(table)
-                && (isNamed || !table.name().table().equalsIgnoreCase(SINK_OFFSETS));
+                && (isNamed || !OwnTables.include(table.name().table()));
     }
 
     boolean excludes(QualifiedName table) {

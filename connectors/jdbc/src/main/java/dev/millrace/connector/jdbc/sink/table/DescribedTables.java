@@ -257,7 +257,7 @@ public final class DescribedTables {
         DefinedTable defined = from.defined();
         TableNote old = notes.of(from.wanted());
         if (old != null && old.filled() && statements.find(old.name()) == null) {
-            Code.INCOMPLETE_TARGET.warn(
+            Code.NEEDS_REPAIR.warn(
                     "Table {} was dropped, and gets only the records that come next; for the earlier ones, start again from nothing (--fresh).",
                     Term.table(from.topic()).as(table.name().toString()));
         }

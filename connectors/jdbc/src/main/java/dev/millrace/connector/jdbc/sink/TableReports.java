@@ -1,0 +1,72 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.TargetFigures;
+import dev.millrace.rows.contract.problem.ProblemException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Exchanges the {@link TargetFigures} with the worker. No failure here stops the rows. Task's thread only. */
+final class TableReports {
+    private static final Logger LOG = LoggerFactory.getLogger(TableReports.class);
+    private static final long RETRY_MS = 60_000;
+
+    private final Database database;
+    private final TargetFigures figures;
+    private final LongSupplier clockMs;
+    private final RowCounts counts;
+    private final @Nullable FreshnessTable freshness;
+    private long retryMs = Long.MIN_VALUE;
+
+    TableReports(
+            Database database,
+            JdbcSinkConfig config,
+            SinkOffsets offsets,
+            TargetFigures figures,
+            LongSupplier clockMs) {
+        this.database = database;
+        this.figures = figures;
+        this.clockMs = clockMs;
+        this.counts = new RowCounts(database, offsets, clockMs);
+        this.freshness = config.writesFreshness() ? new FreshnessTable(database, config) : null;
+    }
+
+    /** Reports on the tables of these topics. Call it between two transactions. */
+    void update(Set<String> ownTopics) {
+        Map<String, Long> asOfMs = figures.freshness();
+        long nowMs = clockMs.getAsLong();
+        if (asOfMs == null || nowMs < retryMs) {
+            return;
+        }
+        try {
+            Map<TableName, Set<String>> tables = tablesOf(ownTopics);
+            figures.setRows(counts.update(tables));
+            if (freshness != null) {
+                freshness.update(tables, asOfMs, nowMs);
+            }
+        } catch (JdbiException | ProblemException e) {
+            retryMs = nowMs + RETRY_MS;
+            LOG.info(
+                    "The rows or the freshness of tables are not reported, will try again: error={}",
+                    e instanceof JdbiException refusal ? database.explain(refusal) : e.getMessage());
+        }
+    }
+
+    /** A table that was noted before its creation is also known without its schema. */
+    private Map<TableName, Set<String>> tablesOf(Set<String> ownTopics) {
+        Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
+        tables.values().removeIf(topics -> Collections.disjoint(ownTopics, topics));
+        if (tables.keySet().stream().anyMatch(table -> table.schema() != null)) {
+            tables.keySet().removeIf(table -> table.schema() == null);
+        }
+        return tables;
+    }
+}
