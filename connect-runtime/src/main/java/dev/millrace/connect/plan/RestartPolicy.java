@@ -2,6 +2,8 @@ package dev.millrace.connect.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -80,6 +82,16 @@ public record RestartPolicy(
                 value.apply(RESET),
                 value.apply(START_TIMEOUT),
                 value.apply(STALL_TIMEOUT));
+    }
+
+    /** Returns whether a job with this failure waits for a table or column that its source has lost. It does so without a limit. */
+    public static boolean awaitsInput(Problem failure) {
+        return failure.code() == Code.MISSING_TABLE || failure.code() == Code.TABLE_MISMATCH;
+    }
+
+    /** Returns the time until a waiting job looks again. It grows slowly, so that the job goes on soon after a migration is undone. */
+    public long waitMs(int attempts) {
+        return Math.min(backoffMsMax, backoffMs * (attempts + 1));
     }
 
     /** Returns the restarts that count against the budget after a run of this length. */

@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.TargetFigures;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private final @Nullable ErrantRecordReporter reporter;
     private final InstanceMetrics metrics;
     private final TopicIdLookup topicIds;
+    private final TargetFigures figures;
     private final WholeTransactions whole;
     private final Predicate<Set<String>> onReplace;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
@@ -45,18 +47,18 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private Set<String> completed = Set.of();
 
     SinkContext(
-            Map<String, String> config,
+            SinkTaskSettings settings,
             Consumer<byte[], byte[]> consumer,
             PausedPartitions pauses,
             @Nullable ErrantRecordReporter reporter,
             PluginMetrics metrics,
-            TopicIdLookup topicIds,
             WholeTransactions whole,
             Predicate<Set<String>> onReplace) {
         this.onReplace = onReplace;
         this.whole = whole;
-        this.topicIds = topicIds;
-        this.config = Map.copyOf(config);
+        this.topicIds = settings.topicIds();
+        this.figures = settings.counters().target();
+        this.config = Map.copyOf(settings.config());
         this.consumer = consumer;
         this.pauses = pauses;
         this.reporter = reporter;
@@ -172,6 +174,11 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     @Override
     public Set<String> completed() {
         return completed;
+    }
+
+    @Override
+    public TargetFigures figures() {
+        return figures;
     }
 
     void setBatch(@Nullable SinkStep ofBatch, Set<String> completedTopics) {

@@ -81,12 +81,11 @@ final class SinkPolling implements SinkSteps.Host {
                 settings.id(), consumer, dead, settings.counters().ledger(), whole, deletes);
         this.reset = new SinkOffsetReset(consumer, offsets, settings.offsetReset(), clock);
         this.context = new SinkContext(
-                settings.config(),
+                settings,
                 consumer,
                 pauses,
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics,
-                settings.topicIds(),
                 whole,
                 topics -> ports.positions() != null && replace(topics));
         this.batch =

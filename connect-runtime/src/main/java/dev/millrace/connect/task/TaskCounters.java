@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class TaskCounters {
 
     private final ConnectorLedger ledger;
     private final Vitals vitals;
+    private final TargetFigures target = new TargetFigures();
     private final Set<String> malformedTopics;
     private final AtomicLong malformed = new AtomicLong();
     private final AtomicLong in = new AtomicLong();
@@ -54,6 +56,10 @@ public final class TaskCounters {
 
     public Vitals vitals() {
         return vitals;
+    }
+
+    public TargetFigures target() {
+        return target;
     }
 
     ConnectorLedger ledger() {

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param show the queries to show
  * @param shortForm empty in the pipeline of a plan
  * @param hook null without {@code notify:}
+ * @param staleMs how far a table may be behind before that is trouble; null for no limit
  * @param parallelism topics and jobs have their numbers already in the pipeline of a plan
  * @param warnings those that the expansion of the short form has found
  */
@@ -50,8 +51,12 @@ public record Pipeline(
         Places places,
         ShortForm shortForm,
         @Nullable HookUrl hook,
+        @Nullable Long staleMs,
         Parallelism parallelism,
         List<Diagnostic> warnings) {
+
+    /** The key of the checks, and the name of the job that computes them. */
+    public static final String CHECKS = "checks";
 
     /**
      * The key {@code parallelism}.
@@ -97,6 +102,17 @@ public record Pipeline(
         }
     }
 
+    /** Returns the queries that must have no rows, by name. */
+    public Map<String, Sql> checks() {
+        Job job = jobs.get(CHECKS);
+        return job == null || job.sql() == null ? Map.of() : job.sql().checks();
+    }
+
+    /** Returns whether a job is that of the checks. A pipeline without checks may give its name to another. */
+    public boolean isChecks(String job) {
+        return job.equals(CHECKS) && !checks().isEmpty();
+    }
+
     /** Returns whether a topic is declared to keep only the last record of each key. */
     public boolean isCompacted(String topic) {
         Topic declared = topics.get(topic);
@@ -122,6 +138,7 @@ public record Pipeline(
                 places,
                 shortForm,
                 hook,
+                staleMs,
                 otherParallelism,
                 warnings);
     }

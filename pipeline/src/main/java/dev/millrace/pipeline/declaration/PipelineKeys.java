@@ -11,7 +11,7 @@ enum PipelineKeys {
     FILE(
             "{name: orders}",
             "name description variables finite parallelism format schema.registry.url connector.prefix classpath topics"
-                    + " sources connectors jobs sinks errors notify show tests"),
+                    + " sources connectors jobs sinks errors checks stale notify show tests"),
     TOPIC("{partitions: 4}", "partitions replication.factor config"),
     SOURCE(
             "{path: orders.csv}",

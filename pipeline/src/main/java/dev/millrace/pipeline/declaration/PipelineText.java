@@ -54,7 +54,11 @@ public final class PipelineText {
             masked.remove("name");
             return masked;
         }));
-        put(file, "jobs", each(pipeline.jobs(), PipelineText::job));
+        Map<String, Object> jobs = each(pipeline.jobs(), PipelineText::job);
+        jobs.keySet().removeIf(pipeline::isChecks);
+        put(file, "jobs", jobs);
+        put(file, Pipeline.CHECKS, each(pipeline.checks(), Sql::text));
+        put(file, "stale", pipeline.staleMs() == null ? null : pipeline.staleMs() / 1_000 + "s");
         Map<String, Object> errors = new LinkedHashMap<>();
         put(errors, "tolerance", pipeline.errors().tolerated() ? "all" : null);
         put(errors, "dead.letter.topics", pipeline.errors().deadLetterTopics());

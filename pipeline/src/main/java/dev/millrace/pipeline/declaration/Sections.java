@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class Sections {
     private static final String NEGATED_CONDITION = "run.unless";
 
     private static final String LAYOUT = "layout";
+    private static final long STALE_MS_MIN = 5_000;
 
     private final Entry root;
     private final Path directory;
@@ -70,6 +72,7 @@ final class Sections {
                 root.place().places(),
                 shortForm,
                 HookUrl.of(root.get("notify")),
+                staleMs(root.get("stale")),
                 new Pipeline.Parallelism(parallelism, List.of()),
                 List.of());
         if (pipeline.topics().isEmpty()
@@ -202,7 +205,38 @@ final class Sections {
                             Map.copyOf(settings),
                             sql));
         }
+        addChecks(jobs, registryUrl);
         return jobs;
+    }
+
+    /** One job computes all checks. It comes last, so that it can read the views of all others. */
+    private void addChecks(Map<String, Pipeline.Job> jobs, @Nullable String registryUrl) {
+        Entry section = root.get(Pipeline.CHECKS);
+        Sql sql = Sql.ofChecks(section, path -> resolve(section, path), variables);
+        if (sql.checks().isEmpty()) {
+            return;
+        }
+        for (String parts : List.of("sources", "jobs", "sinks")) {
+            Place namesake = root.get(parts).get(Pipeline.CHECKS).place();
+            if (namesake.exists()) {
+                throw namesake.error("its name is taken by the job of the section checks: rename it");
+            }
+        }
+        Map<String, String> config =
+                new HashMap<>(Map.of(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2));
+        if (registryUrl != null) {
+            config.put(WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
+        }
+        jobs.put(Pipeline.CHECKS, new Pipeline.Job(null, null, 1, config, Map.of(), sql));
+    }
+
+    private static @Nullable Long staleMs(Entry stale) {
+        String text = stale.word();
+        Long staleMs = text == null ? null : Durations.parseMs(text, "length of time", stale.place());
+        if (staleMs != null && staleMs < STALE_MS_MIN) {
+            throw stale.place().error("delays are known only to a few seconds: choose 5s or more");
+        }
+        return staleMs;
     }
 
     private static Pipeline.Errors errors(Entry errors) {

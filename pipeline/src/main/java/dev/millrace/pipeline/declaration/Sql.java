@@ -1,12 +1,15 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsLines false if YAML has folded the lines of the text
  * @param grace as the user typed it; null without one
  * @param partitions of the state
+ * @param checks empty except in the job of the pipeline's checks, whose own text is only for people
  */
 public record Sql(
         String text,
@@ -24,7 +28,9 @@ public record Sql(
         int firstLine,
         boolean keepsLines,
         @Nullable String grace,
-        int partitions) {
+        int partitions,
+        Map<String, Sql> checks) {
+
     static final String PARTITIONS = "partitions";
     private static final int PARTITIONS_MAX = 1_000;
     private static final Pattern FILE_NAME = Pattern.compile("(?i)(?!(select|with|create|table)\\s).*\\.sql");
@@ -36,10 +42,36 @@ public record Sql(
                 throw job.get(key).place().error("sql is set too: remove one of them");
             }
         }
-        Entry sql = job.get("sql");
+        return of(
+                job.get("sql"),
+                files,
+                variables,
+                job.get("grace").word(),
+                partitions(job.get("settings"), parallelism));
+    }
+
+    /** Reads the section {@code checks}. */
+    static Sql ofChecks(Entry section, Function<String, Path> files, Map<String, String> variables) {
+        Map<String, Sql> checks = new TreeMap<>();
+        for (Entry check : section.entries("{negative_stock: SELECT * FROM stock WHERE count < 0}")) {
+            TopicNames.requirePart(check.name(), Text.of(check.place().at(), ": checks: '" + check.name() + "'"));
+            checks.put(check.name(), of(check, files, variables, null, 1));
+        }
+        String text = checks.entrySet().stream()
+                .map(check ->
+                        "-- " + check.getKey() + "\n" + check.getValue().text().strip())
+                .collect(Collectors.joining("\n"));
+        Places places = section.place().places();
+        return new Sql(text, places.file(), places.line(section.place().path()), false, null, 1, checks);
+    }
+
+    private static Sql of(
+            Entry sql,
+            Function<String, Path> files,
+            Map<String, String> variables,
+            @Nullable String grace,
+            int partitions) {
         String text = sql.requiredText("write a query, or name a .sql file");
-        String grace = job.get("grace").word();
-        int partitions = partitions(job.get("settings"), parallelism);
         if (FILE_NAME.matcher(text.strip()).matches()) {
             Path file = files.apply(text.strip());
             if (!Files.isRegularFile(file)) {
@@ -47,11 +79,17 @@ public record Sql(
             }
             Path shown = sql.place().places().file().resolveSibling(text.strip());
             return new Sql(
-                    Variables.fill(TextFile.read(file), variables, sql.place()), shown, 1, true, grace, partitions);
+                    Variables.fill(TextFile.read(file), variables, sql.place()),
+                    shown,
+                    1,
+                    true,
+                    grace,
+                    partitions,
+                    Map.of());
         }
         Place block = sql.place().child(YamlFile.LITERAL_TEXT);
         Places places = block.places();
-        return new Sql(text, places.file(), places.line(block.path()), block.exists(), grace, partitions);
+        return new Sql(text, places.file(), places.line(block.path()), block.exists(), grace, partitions, Map.of());
     }
 
     private static int partitions(Entry settings, int parallelism) {

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.graph;
 
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
@@ -31,6 +32,16 @@ public record Progress(Graph graph, WorkerProgress worker) {
     public record Failure(String title, String connector, Problem error) {}
 
     public Optional<Failure> failure() {
+        return failures().findFirst();
+    }
+
+    /** Returns whether a failure is that of a job which goes on once its table or column is back. */
+    public boolean isWait(Failure failure) {
+        return RestartPolicy.awaitsInput(failure.error())
+                && worker.jobs().stream().anyMatch(task -> task.id().connector().equals(failure.connector()));
+    }
+
+    public Stream<Failure> failures() {
         return Stream.of(
                         worker.connectors().stream()
                                 .flatMap(part -> failure(
@@ -47,8 +58,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
                                         task.id().connector(),
                                         task.state(),
                                         task.error())))
-                .flatMap(failures -> failures)
-                .findFirst();
+                .flatMap(failures -> failures);
     }
 
     private static Stream<Failure> failure(String title, String connector, RunState state, @Nullable Problem error) {

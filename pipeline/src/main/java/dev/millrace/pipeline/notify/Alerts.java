@@ -7,7 +7,9 @@ import java.util.TreeMap;
 /** Decides the events of one pipeline from repeated looks at its parts. No clock and no I/O. One thread. */
 final class Alerts {
 
-    /** A database's restart or a rebalance is shorter. */
+    /** A database's restart or a rebalance is shorter. A part shows a stall within 15 s, so its message comes within 30. */
+    static final long BLOCKED_MS = 12_000;
+
     static final long SETTLE_MS = 30_000;
 
     static final long LONG_MS = 15 * 60_000;
@@ -74,7 +76,7 @@ final class Alerts {
         long lastedMs = nowMs - course.stateSinceMs;
         return switch (course.sight.state()) {
             case FAILED -> Kind.FAILING;
-            case BLOCKED -> lastedMs >= SETTLE_MS ? Kind.FAILING : last.kind();
+            case BLOCKED -> lastedMs >= BLOCKED_MS ? Kind.FAILING : last.kind();
             case ABSENT -> lastedMs >= LONG_MS ? Kind.FAILING : last.kind();
             case RESTING -> last.kind();
             case WORKING -> kindAtWork(course, last, nowMs);

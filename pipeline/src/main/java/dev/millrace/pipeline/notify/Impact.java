@@ -3,6 +3,7 @@ package dev.millrace.pipeline.notify;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.pipeline.verdict.Cause;
+import dev.millrace.pipeline.verdict.PipelineVerdict;
 import dev.millrace.pipeline.verdict.TableVerdict;
 import dev.millrace.pipeline.verdict.Verdict;
 import dev.millrace.rows.contract.problem.Code;
@@ -35,6 +36,11 @@ record Impact(Verdict verdict, Code code, List<String> tables, int count) {
                         parts.contains(causeOf(table).part()) ? causeOf(table).part() : table.part()))
                 .forEach((part, own) -> impacts.put(part, of(own)));
         return impacts;
+    }
+
+    static void addTo(Map<String, Sight> sights, PipelineVerdict verdict) {
+        byPart(verdict.tables(), sights.keySet())
+                .forEach((part, impact) -> sights.computeIfPresent(part, (same, own) -> own.with(impact)));
     }
 
     private static Impact of(List<TableVerdict> tables) {

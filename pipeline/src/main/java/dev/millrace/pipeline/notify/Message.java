@@ -46,16 +46,21 @@ record Message(String text, String pipeline, List<Entry> events) {
 
     private static String sentence(Event event) {
         return switch (event.kind()) {
-            case FAILING ->
-                code(event.part()) + (setsRowsAside(event.impact()) ? " has set rows aside" : " is failing");
+            case FAILING -> code(event.part()) + fault(event.impact());
             case BEHIND -> code(event.part()) + " is falling behind";
             case RECOVERED -> code(event.part()) + " has recovered";
             case RUN_FAILED -> "The run has failed, and its output has the cause";
         };
     }
 
-    private static boolean setsRowsAside(@Nullable Impact impact) {
-        return impact != null && impact.code() == Code.DEAD_LETTERS;
+    private static String fault(@Nullable Impact impact) {
+        return switch (impact == null ? Code.OTHER : impact.code()) {
+            case DEAD_LETTERS -> " has set rows aside";
+            case FAILED_CHECK -> " has found rows";
+            case NEEDS_REPAIR -> " needs a repair";
+            case STALE -> " is too far behind";
+            default -> " is failing";
+        };
     }
 
     private static String effect(@Nullable Impact impact) {

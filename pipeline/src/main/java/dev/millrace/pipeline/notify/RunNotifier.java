@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
+import dev.millrace.pipeline.verdict.Verdicts;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the messages of one run. A failed part ends a run, so both share the last message. The run's thread only. */
@@ -46,17 +48,23 @@ public final class RunNotifier {
         failure = () -> worker.health().status() == WorkerHealth.Status.healthy
                 ? new Progress(graph, worker.views().progress()).failure()
                 : Optional.empty();
-        thread = Notifier.startThread(() -> loop(() -> Sight.of(running, parts)));
+        thread = Notifier.startThread(() -> loop(() -> sights(running, parts)));
+    }
+
+    private static Map<String, Sight> sights(RunningWorker worker, Set<String> parts) {
+        Map<String, Sight> sights = Sight.of(worker, parts);
+        sights.replaceAll(
+                (part, sight) -> sight.state() == Sight.State.FAILED ? new Sight(Sight.State.BLOCKED, 0) : sight);
+        Verdicts.of(worker, Stream.ofNullable(worker.localDeployment()).toList(), System.currentTimeMillis())
+                .forEach(verdict -> Impact.addTo(sights, verdict));
+        return sights;
     }
 
     private void loop(Supplier<Map<String, Sight>> sights) {
         var alerts = new Alerts();
         try {
             while (!ended.await(Notifier.INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-                Map<String, Sight> parts = sights.get();
-                parts.replaceAll((part, sight) ->
-                        sight.state() == Sight.State.FAILED ? new Sight(Sight.State.BLOCKED, 0) : sight);
-                alerts.onLook(parts, clock.millis());
+                alerts.onLook(sights.get(), clock.millis());
                 outbox = alerts.decide(outbox, clock.millis());
                 if (outbox.isDue(clock.millis())) {
                     outbox = webhook.post(() -> address, pipeline, outbox);

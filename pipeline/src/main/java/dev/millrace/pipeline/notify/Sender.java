@@ -114,8 +114,7 @@ final class Sender {
         }
         verdicts.stream()
                 .filter(verdict -> Objects.equals(verdict.name(), pipeline.name()))
-                .forEach(verdict -> Impact.byPart(verdict.tables(), sights.keySet())
-                        .forEach((part, impact) -> sights.computeIfPresent(part, (same, own) -> own.with(impact))));
+                .forEach(verdict -> Impact.addTo(sights, verdict));
         return sights;
     }
 

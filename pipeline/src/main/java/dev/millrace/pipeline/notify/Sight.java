@@ -47,6 +47,9 @@ record Sight(State state, long backlog, @Nullable Impact impact) {
 
     /** A part may work although its tables are wrong. Rows that are set aside don't come back by themselves, while a lost table may. */
     Sight with(Impact found) {
+        if (found.code() == Code.STALE) {
+            return new Sight(State.FAILED, backlog, found);
+        }
         if (state != State.WORKING || found.code() == Code.SUSPENDED) {
             return new Sight(state, backlog, found);
         }

@@ -30,13 +30,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param jobs by the names of their connectors
  * @param origins the key of each source and sink of the short form, such as {@code sinks.report}, by its connector
+ * @param staleMs as in {@link Pipeline}
  */
-public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<String, String> origins) {
+public record Outline(
+        Map<String, Job> jobs,
+        List<Pipeline.View> views,
+        Map<String, String> origins,
+        @Nullable Long staleMs) {
 
-    public static final Outline EMPTY = new Outline(Map.of(), List.of(), Map.of());
+    public static final Outline EMPTY = new Outline(Map.of(), List.of(), Map.of(), null);
 
     private static final String JOBS = "jobs";
     private static final String SHOW = "show.";
+    private static final String STALE = "stale.ms";
     private static final String TITLE = "title";
     private static final String QUERY = "query";
 
@@ -73,7 +79,7 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
         Map<String, String> origins = new TreeMap<>();
         plan.connectors()
                 .forEach(connector -> origins.compute(connector.name(), (name, none) -> Part.originOf(connector)));
-        return pipeline == null ? EMPTY : new Outline(jobs, pipeline.show(), origins);
+        return pipeline == null ? EMPTY : new Outline(jobs, pipeline.show(), origins, pipeline.staleMs());
     }
 
     private static List<String> sorted(Collection<String> topics) {
@@ -90,7 +96,7 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
         Map<String, Job> assumed = new TreeMap<>(jobs);
         assumed.replaceAll((connector, job) -> new Job(
                 fingerprint(configs.apply(connector)), job.inputs(), job.inputPatterns(), job.outputs(), job.tables()));
-        return new Outline(assumed, views, origins);
+        return new Outline(assumed, views, origins, staleMs);
     }
 
     /** Leaves out secrets, and references, which stand for the secrets of a stored config. */
@@ -115,6 +121,9 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
         Map<String, String> annotations = new TreeMap<>();
         if (!jobs.isEmpty()) {
             annotations.put(JOBS, JSON.valueToTree(jobs).toString());
+        }
+        if (staleMs != null) {
+            annotations.put(STALE, staleMs.toString());
         }
         origins.forEach((connector, key) ->
                 annotations.merge(Deployment.ORIGINS, key + " " + connector + "\n", String::concat));
@@ -143,7 +152,8 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
             return new Outline(
                     JSON.readValue(annotations.getOrDefault(JOBS, "{}"), new TypeReference<>() {}),
                     views,
-                    Deployment.origins(annotations));
+                    Deployment.origins(annotations),
+                    JSON.readValue(annotations.getOrDefault(STALE, "null"), Long.class));
         } catch (JsonProcessingException e) {
             throw new PipelineException("the stored topics of the jobs can't be read: apply the pipeline again", e);
         }

@@ -12,6 +12,7 @@ import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobInspection;
 import dev.millrace.pipeline.job.StateSetting;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.PlanJson;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A job as workers run it. */
 public record PlannedJob(JobConfig config, JobCode code, JobInspection inspection) {
@@ -42,10 +44,14 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
 
     /** Does the same for a job in SQL, with the stored form of its plan. */
     static PlannedJob of(Pipeline pipeline, String name, String plan) {
+        Map<String, String> settings = new TreeMap<>(Map.of(SqlJob.PLAN, plan));
+        if (pipeline.isChecks(name)) {
+            settings.put(ChecksQuery.NAMES, String.join(",", pipeline.checks().keySet()));
+        }
         return of(
                 pipeline,
                 JobConfig.of(pipeline, name, SqlJob.CLASS, List.of())
-                        .withSettings(Map.of(SqlJob.PLAN, plan))
+                        .withSettings(settings)
                         .withDefaults(ShortForm.defaultsOfJobs(pipeline)),
                 new JobCode(SqlJob.CLASS, List.of(), Map.of()));
     }

@@ -8,6 +8,7 @@ import dev.millrace.pipeline.declaration.Durations;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sql;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.QueryPlanners;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
@@ -66,7 +67,9 @@ final class SqlPlans {
 
     private String plan(String name, Pipeline.Job job) {
         Sql sql = requireNonNull(job.sql());
-        Place place = pipeline.places().place("jobs", name);
+        Place place = pipeline.isChecks(name)
+                ? pipeline.places().place(name)
+                : pipeline.places().place("jobs", name);
         Long graceMs =
                 sql.grace() == null ? null : Durations.parseMs(sql.grace(), "length of time", place.child("grace"));
         if (ConnectorCheck.hasReference(sql.text())) {
@@ -78,23 +81,46 @@ final class SqlPlans {
         QueryPlan former = stored == null ? null : PlanJson.read(stored.json());
         var catalog = new JobCatalog(job.config(), former == null ? List.of() : former.tables());
         try {
-            List<Query> queries = queries(name, sql.text(), catalog);
+            List<Query> queries =
+                    pipeline.isChecks(name) ? List.of(checks(catalog)) : queries(name, sql.text(), catalog);
             queries.forEach(this::requireOwnTopic);
             QueryPlan plan = QueryPlans.of(queries, topic -> topic, graceMs, sql.partitions());
             String json = SqlJob.json(plan);
             if (stored == null
                     || former == null
                     || inputs.recomputes()
+                    || pipeline.isChecks(name)
                     || stored.json().equals(json)) {
                 return json;
             }
             return standsFor(stored.text(), former, plan, name, catalog) ? stored.json() : json;
         } catch (SqlException e) {
-            List<Text> lines = e.all().stream()
-                    .map(each -> Text.of(sql.at(each.line()), ": " + place + ": ", each, catalog.advice(each)))
-                    .toList();
-            throw lines.size() == 1 ? new PipelineException(lines.get(0), e) : new PipelineException(lines);
+            throw refusal(e, sql, place, catalog);
         }
+    }
+
+    private static PipelineException refusal(SqlException mistakes, Sql sql, Place place, JobCatalog catalog) {
+        List<Text> lines = mistakes.all().stream()
+                .map(each -> Text.of(sql.at(each.line()), ": " + place + ": ", each, catalog.advice(each)))
+                .toList();
+        return lines.size() == 1 ? new PipelineException(lines.get(0), mistakes) : new PipelineException(lines);
+    }
+
+    private Query checks(JobCatalog catalog) {
+        List<Query> checks = new ArrayList<>();
+        pipeline.checks().forEach((name, sql) -> {
+            try {
+                // The planner keeps a result's name from the tables, and a check may be named after its table.
+                List<Query> statements = queries("check " + name, sql.text(), catalog);
+                if (statements.size() > 1) {
+                    throw new SqlException("a check is one query: use WITH in place of views");
+                }
+                checks.add(new Query(name, 1, statements.get(0).root()));
+            } catch (SqlException e) {
+                throw refusal(e, sql, pipeline.places().place(Pipeline.CHECKS, name), catalog);
+            }
+        });
+        return ChecksQuery.of(pipeline.name() + "-" + Pipeline.CHECKS, checks);
     }
 
     /** The former types hold if the query takes them. It may be new, and made for a column that has lost its text. */
@@ -170,7 +196,7 @@ final class SqlPlans {
             return pipeline.jobs().entrySet().stream()
                     .filter(job -> job.getValue().sql() != null)
                     .map(Map.Entry::getKey)
-                    .filter(job -> !plans.containsKey(job) && !open.contains(job));
+                    .filter(job -> !plans.containsKey(job) && !open.contains(job) && !pipeline.isChecks(job));
         }
 
         @Override

@@ -14,12 +14,17 @@ import java.util.TreeMap;
  * @param ended whether the run has reached the end of its input; if not, it was stopped and has no findings
  * @param letters the contents of the pipeline's dead letter topics
  */
-public record Outcome(boolean ended, Progress progress, List<Finding> findings, List<DeadLetters.Count> letters) {
+public record Outcome(
+        boolean ended,
+        Progress progress,
+        List<Finding> findings,
+        List<DeadLetters.Count> letters,
+        LastVerdicts verdicts) {
 
     private static final String TOLERATE = "the pipeline's errors: has no tolerance: all";
 
-    public static Outcome stopped(Progress progress) {
-        return new Outcome(false, progress, List.of(), List.of());
+    public static Outcome stopped(Progress progress, LastVerdicts verdicts) {
+        return new Outcome(false, progress, List.of(), List.of(), verdicts);
     }
 
     public RunReport report(double seconds, String data, String bootstrapServers) {
@@ -35,6 +40,7 @@ public record Outcome(boolean ended, Progress progress, List<Finding> findings, 
         if (!progress.graph().errors().tolerated()) {
             errors.addAll(failedRecords());
         }
+        errors.addAll(verdicts.failedChecks());
         return new RunReport(
                 progress.graph().name(),
                 through,
@@ -46,6 +52,7 @@ public record Outcome(boolean ended, Progress progress, List<Finding> findings, 
                 errors,
                 data,
                 bootstrapServers,
+                verdicts.tables(),
                 List.of());
     }
 

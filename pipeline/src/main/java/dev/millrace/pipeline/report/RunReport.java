@@ -2,6 +2,7 @@ package dev.millrace.pipeline.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param errors the reasons why the exit status is not 0, one line each
  * @param data the data folder
  * @param bootstrapServers the addresses of the cluster with the topics
+ * @param tables the verdicts on the target tables and checks
  * @param lines the report as text
  */
 public record RunReport(
@@ -35,6 +37,7 @@ public record RunReport(
         List<String> errors,
         String data,
         String bootstrapServers,
+        List<TableVerdict> tables,
         List<String> lines) {
 
     /** Returns the records written to topics, by connector. */
@@ -79,6 +82,7 @@ public record RunReport(
                 Stream.concat(errors.stream(), moreErrors.stream()).toList(),
                 data,
                 bootstrapServers,
+                tables,
                 newLines);
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.sql;
 
 import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.code.Digests;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.connect.Mirror;
@@ -81,6 +82,14 @@ public final class SqlJob implements Job {
         } catch (SqlException e) {
             throw new PipelineException("job " + context.name() + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the format in which a worker reads the topics of a query with these settings of the streams library. */
+    public static TopicRows rowsOn(ConnectWorker worker, Map<String, String> config) {
+        var descriptions = new WorkerDescriptions(
+                worker.settings(), worker.tableCheck(), worker.worker().secrets());
+        Map<String, Object> serdes = descriptions.serdeSettings(config);
+        return new TopicRows(new TopicFormat(formatIn(serdes), serdes));
     }
 
     /** The application refuses an unknown name. */

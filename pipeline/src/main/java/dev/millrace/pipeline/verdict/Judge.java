@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.verdict;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ final class Judge {
         final List<Cause> causes = new ArrayList<>();
         boolean hasTime = true;
         long asOf = Long.MAX_VALUE;
+        String slowest = "";
 
         /** The parts nearer to the source come first, since their trouble may be the cause of the others'. Jobs may read each other in a loop. */
         void addWritersOf(String topic) {
@@ -46,7 +48,10 @@ final class Judge {
             addCause(stage.causes().get(topic));
             Long time = stage.asOf();
             hasTime &= time != null;
-            asOf = time == null ? asOf : Math.min(asOf, time);
+            if (time != null && time < asOf) {
+                asOf = time;
+                slowest = stage.name();
+            }
         }
 
         void addCause(@Nullable Cause cause) {
@@ -55,34 +60,68 @@ final class Judge {
             }
         }
 
+        /** Makes trouble of a delay, whatever its cause. */
+        void addStaleness(long staleBeforeMs) {
+            Cause known = worst();
+            if (showsState() && asOf < staleBeforeMs && (known == null || known.code() == null)) {
+                Cause delay = known != null
+                        ? known
+                        : new Cause(Verdict.BEHIND, slowest, null, slowest + " is behind its input");
+                causes.add(new Cause(
+                        delay.verdict(),
+                        delay.part(),
+                        Code.STALE,
+                        delay.text() + ", so the rows are older than stale allows"));
+            }
+        }
+
+        boolean isLoading() {
+            return causes.stream().anyMatch(cause -> cause.verdict() == Verdict.LOADING);
+        }
+
+        boolean showsState() {
+            return hasTime && !isLoading();
+        }
+
         @Nullable
         Cause worst() {
             return causes.stream().min(Cause.WORST_FIRST).orElse(null);
         }
     }
 
-    /** Returns the verdicts on the tables of one pipeline's sinks, and on those of its other parts that are not current and feed none. */
-    List<TableVerdict> tablesOf(Collection<Stage> parts) {
+    /**
+     * Returns the verdicts on the tables and checks of one pipeline, and on those of its other parts that are not current and feed none.
+     *
+     * @param staleBeforeMs a table that shows an earlier state is in trouble
+     */
+    List<TableVerdict> tablesOf(Collection<Stage> parts, long staleBeforeMs) {
         List<TableVerdict> tables = new ArrayList<>();
         Set<String> feeding = new HashSet<>();
         for (Stage sink : parts) {
-            for (String topic : sink.isSink() ? sink.inputs() : Set.<String>of()) {
+            sink.tables().forEach((table, topics) -> {
                 var upstream = new Upstream();
-                upstream.addWritersOf(topic);
-                upstream.add(sink, topic);
-                Cause cause = upstream.worst();
-                boolean showsState = upstream.hasTime && (cause == null || cause.verdict() != Verdict.LOADING);
-                tables.add(TableVerdict.of(sink.name(), topic, cause, showsState ? upstream.asOf : null));
+                topics.forEach(upstream::addWritersOf);
+                upstream.add(sink, table);
+                if (upstream.isLoading()) { // An order's customer may be yet to come.
+                    upstream.causes.removeIf(cause -> cause.verdict() == Verdict.FAILING);
+                }
+                upstream.addStaleness(staleBeforeMs);
+                tables.add(TableVerdict.of(
+                        sink.name(),
+                        table,
+                        upstream.worst(),
+                        upstream.showsState() ? upstream.asOf : null,
+                        sink.rows().get(table)));
                 feeding.addAll(upstream.parts);
                 feeding.add(sink.name());
-            }
+            });
         }
         for (Stage part : parts) {
             var own = new Upstream();
             own.addCause(part.cause());
             part.causes().values().forEach(own::addCause);
             if (!feeding.contains(part.name()) && !own.causes.isEmpty()) {
-                tables.add(TableVerdict.of(part.name(), null, own.worst(), part.asOf()));
+                tables.add(TableVerdict.of(part.name(), null, own.worst(), part.asOf(), null));
             }
         }
         return tables;

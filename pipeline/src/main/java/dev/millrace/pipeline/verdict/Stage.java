@@ -7,15 +7,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * One look at a connector or job.
  *
+ * @param tables those of a sink, or the checks of a job, each with the topics that it follows from
  * @param cause holds for all its topics; null while it works and keeps up
- * @param causes those that hold only for one topic that a source writes or a sink reads
+ * @param causes those that hold only for one of its tables or outputs
  * @param asOf the time up to which it has handled its input; null if unknown
  */
 record Stage(
         String name,
-        boolean isSink,
+        Map<String, Set<String>> tables,
         Set<String> inputs,
         Set<String> outputs,
         @Nullable Cause cause,
         Map<String, Cause> causes,
-        @Nullable Long asOf) {}
+        @Nullable Long asOf,
+        Map<String, Long> rows) {}

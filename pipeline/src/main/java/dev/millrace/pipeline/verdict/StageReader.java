@@ -3,21 +3,25 @@ package dev.millrace.pipeline.verdict;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.rows.contract.LogStatus.Phase;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,26 +36,29 @@ record StageReader(
     /** Tasks measure their backlog every two seconds, and a file sink or a job may gather records for some more. */
     static final long BEHIND_MS = 10_000;
 
-    /** @param lost the topics whose tables it finds no more */
-    Stage read(Set<String> inputs, Set<String> outputs, Set<String> lost) {
+    /** Those that spoil tables although their part works. */
+    private static final Set<Code> FINDINGS = Set.of(Code.DEAD_LETTERS, Code.NEEDS_REPAIR, Code.FAILED_CHECK);
+
+    /**
+     * @param lost the topics whose tables it finds no more
+     * @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs
+     */
+    Stage read(Set<String> inputs, Set<String> outputs, Set<String> lost, @Nullable List<Problem> atEnd) {
         Map<String, Cause> causes = new HashMap<>();
-        if (mirror != null) {
+        if (mirror != null && atEnd == null) {
             mirror.phases().forEach((topic, phase) -> {
                 if (phase.equals(Phase.LOADING.label()) || phase.equals(Phase.WAITING.label())) {
                     causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic));
                 }
             });
         }
-        Cause ofAll = state();
-        for (Problem letters : details.presentProblems()
-                .filter(problem -> problem.code() == Code.DEAD_LETTERS)
-                .toList()) {
-            var cause = new Cause(Verdict.INCOMPLETE, plan.name(), letters.code(), letters.toString());
-            Term table = letters.subject();
+        Map<String, Set<String>> tables = tables(inputs);
+        Cause ofAll = atEnd == null ? state() : null;
+        for (Problem found : atEnd == null ? findings() : atEnd) {
+            Cause cause = causeOf(found);
+            Term table = found.subject();
             // Any result of a job may follow from any of its inputs.
-            if (table != null
-                    && details.type() != ConnectorType.JOB
-                    && (inputs.contains(table.name()) || outputs.contains(table.name()))) {
+            if (table != null && (tables.containsKey(table.name()) || outputs.contains(table.name()))) {
                 causes.put(table.name(), cause);
             } else if (ofAll == null || Cause.WORST_FIRST.compare(cause, ofAll) < 0) {
                 ofAll = cause;
@@ -63,13 +70,44 @@ record StageReader(
                         Verdict.STOPPED,
                         Code.MISSING_TABLE,
                         "finds no table for " + topic + "; restore it, or take it out of its sink")));
-        return new Stage(plan.name(), details.type() == ConnectorType.SINK, inputs, outputs, ofAll, causes, asOf());
+        Map<String, Long> rows = new HashMap<>();
+        details.tasks().forEach(task -> rows.putAll(task.activity().rows()));
+        return new Stage(plan.name(), tables, inputs, outputs, ofAll, causes, atEnd == null ? asOf() : null, rows);
+    }
+
+    private Map<String, Set<String>> tables(Set<String> inputs) {
+        return details.type() == ConnectorType.SINK
+                ? inputs.stream().collect(Collectors.toMap(topic -> topic, Set::of))
+                : ChecksQuery.namesIn(plan.config()).stream()
+                        .distinct()
+                        .collect(Collectors.toMap(CheckResults::title, check -> inputs));
+    }
+
+    private List<Problem> findings() {
+        return details.connector().activity().problems().stream()
+                .filter(problem -> FINDINGS.contains(problem.code()) && !problem.isWarning())
+                .toList();
+    }
+
+    private Cause causeOf(Problem found) {
+        if (found.code() != Code.FAILED_CHECK) {
+            return new Cause(Verdict.INCOMPLETE, plan.name(), found.code(), found.toString());
+        }
+        // Its text has rows.
+        return cause(
+                Verdict.FAILING,
+                found.code(),
+                found.subject() == null ? "has results that can't be read" : "has found rows");
     }
 
     private @Nullable Cause state() {
         Trouble trouble = details.trouble();
         if (trouble != null) {
-            return cause(Verdict.STOPPED, trouble.problem().code(), "is " + trouble.stateAndTime());
+            boolean waits = details.type() == ConnectorType.JOB && RestartPolicy.awaitsInput(trouble.problem());
+            return cause(
+                    Verdict.STOPPED,
+                    trouble.problem().code(),
+                    waits ? "waits for a table or column that its source has lost" : "is " + trouble.stateAndTime());
         }
         if (details.parts().anyMatch(part -> part.state() == RunState.FAILED)) {
             return cause(Verdict.STOPPED, Code.OTHER, "has failed");

@@ -9,6 +9,8 @@ public enum Verdict {
     STOPPED,
     /** Changes arrive, but some rows are missing or outdated. */
     INCOMPLETE,
+    /** Only of a check: its query has rows. */
+    FAILING,
     /** It waits for all rows of its source, or for the start of a part. */
     LOADING,
     BEHIND,

@@ -13,6 +13,7 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,9 @@ public final class Verdicts {
     private final RunningWorker worker;
     private final PlanImage image;
     private final long nowMs;
+
+    /** The findings at the end of a run, by part; empty while the parts run. */
+    private final Map<String, List<Problem>> atEnd = new HashMap<>();
 
     /** The topics that the parts have used or are going to write. They stand in for the cluster's topics. */
     private final Set<String> known = new HashSet<>();
@@ -51,6 +56,20 @@ public final class Verdicts {
         return new Verdicts(worker, nowMs).judge(deployments);
     }
 
+    /**
+     * Judges the tables of one pipeline by its own parts.
+     *
+     * @param findings those of each part, once a run has processed all its input; else empty
+     */
+    public static List<TableVerdict> tablesOf(
+            RunningWorker worker, @Nullable Deployment deployment, Map<String, List<Problem>> findings, long nowMs) {
+        var verdicts = new Verdicts(worker, nowMs);
+        verdicts.atEnd.putAll(findings);
+        return verdicts.judge(Stream.ofNullable(deployment).toList()).stream()
+                .flatMap(pipeline -> pipeline.tables().stream())
+                .toList();
+    }
+
     private List<PipelineVerdict> judge(List<Deployment> deployments) {
         List<Outline> outlines = deployments.stream().map(Verdicts::outline).toList();
         outlines.forEach(outline -> outline.jobs().values().forEach(job -> known.addAll(job.outputs())));
@@ -61,16 +80,20 @@ public final class Verdicts {
         for (int i = 0; i < deployments.size(); i++) {
             addParts(deployments.get(i), outlines.get(i));
         }
+        parts.values().forEach(part -> lost.addAll(lostBy(part)));
         Map<String, Stage> stages = new HashMap<>();
         parts.forEach((name, part) -> stages.put(name, stage(part)));
         var judge = new Judge(stages.values());
         List<PipelineVerdict> verdicts = new ArrayList<>();
-        for (Deployment deployment : deployments) {
+        for (int i = 0; i < deployments.size(); i++) {
+            Deployment deployment = deployments.get(i);
+            Long staleMs = outlines.get(i).staleMs();
             List<Stage> own = deployment.claims().keySet().stream()
                     .flatMap(name -> Stream.ofNullable(stages.get(name)))
                     .toList();
             if (!own.isEmpty()) {
-                verdicts.add(PipelineVerdict.of(deployment.name(), judge.tablesOf(own)));
+                verdicts.add(PipelineVerdict.of(
+                        deployment.name(), judge.tablesOf(own, staleMs == null ? 0 : nowMs - staleMs)));
             }
         }
         return verdicts;
@@ -96,14 +119,18 @@ public final class Verdicts {
             if (plan != null) {
                 DeployedPart part = DeployedPart.of(worker, plan, deployment, outline, known, group -> Set.of());
                 parts.put(name, part);
-                lost.addAll(lostBy(part));
+                known.addAll(part.wiring().inputs());
             }
         }
     }
 
+    /** A table that never had a row is known only by its readers. */
     private Set<String> lostBy(DeployedPart part) {
-        return part.wiring().outputs().stream()
+        Set<String> present = mirrored(part.connector());
+        return (present.isEmpty() ? Stream.<String>empty() : known.stream())
+                .filter(topic -> !present.contains(topic) && part.writes(topic))
                 .filter(topic -> worker.startOrder().lacksTable(part.connector(), topic))
+                .filter(topic -> parts.values().stream().noneMatch(other -> !other.equals(part) && other.writes(topic)))
                 .collect(Collectors.toSet());
     }
 
@@ -112,6 +139,7 @@ public final class Verdicts {
         ConnectorPlan plan = requireNonNull(image.connector(name));
         Set<String> outputs = new HashSet<>(part.wiring().outputs());
         outputs.addAll(mirrored(name));
+        outputs.addAll(lostBy(part));
         Set<String> inputs = new HashSet<>(part.wiring().inputs());
         Subscriber reader = part.reader();
         // A pattern selects the present tables only, so it misses no dropped one.
@@ -123,7 +151,7 @@ public final class Verdicts {
                 && worker.startOrder().isBehind(name)
                 && worker.plugins().has(part.config(), Trait.STORED);
         return new StageReader(plan, worker.statuses().details(plan, part.type()), mirror, isLoading, nowMs)
-                .read(inputs, outputs, wanted(lostBy(part)));
+                .read(inputs, outputs, wanted(lostBy(part)), atEnd.get(name));
     }
 
     /** Returns those of the topics that a sink names. A job fails by itself for a lost input. */

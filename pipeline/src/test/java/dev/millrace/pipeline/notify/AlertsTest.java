@@ -48,11 +48,11 @@ class AlertsTest {
 
     @Test
     void only_a_lasting_retry_or_absence_is_a_failure() {
-        assertThat(during(30, State.BLOCKED)).isEmpty();
+        assertThat(during(12, State.BLOCKED)).isEmpty();
         assertThat(during(900, State.ABSENT)).isEmpty();
-        assertThat(during(1, State.ABSENT)).containsExactly("FAILING at 930");
-        during(69, State.WORKING);
-        assertThat(during(31, State.BLOCKED)).containsExactly("FAILING at 1030");
+        assertThat(during(1, State.ABSENT)).containsExactly("FAILING at 912");
+        during(87, State.WORKING);
+        assertThat(during(13, State.BLOCKED)).containsExactly("FAILING at 1012");
     }
 
     @ParameterizedTest

@@ -25,7 +25,8 @@ class OutlineTest {
             List.of(
                     new Pipeline.View("One", "jdbc:h2:a;PASSWORD=s3cret", null, null, "SELECT 1", null),
                     new Pipeline.View("Two", "jdbc:h2:b", "sa", "s3cret", "SELECT 2", null)),
-            Map.of("shop-orders", "sources.orders", "shop-db", "sinks.db"));
+            Map.of("shop-orders", "sources.orders", "shop-db", "sinks.db"),
+            600_000L);
 
     @Test
     void returns_from_its_stored_form() {

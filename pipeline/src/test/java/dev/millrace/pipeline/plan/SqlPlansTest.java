@@ -9,6 +9,7 @@ import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.InputChange;
@@ -130,6 +131,36 @@ class SqlPlansTest {
 
         assertThat(table.changing()).isEqualTo(changing);
         assertThat(String.join(",", table.key())).isEqualTo(key);
+    }
+
+    @Test
+    void checks_read_tables_and_views_and_change_no_sink() throws IOException {
+        String rest = """
+                jobs: {q: {sql: TABLE orders}}
+                sinks: {all: {url: 'jdbc:sqlite:all.db'}}
+                """;
+        Plan without = plan(rest, this::describe);
+
+        Plan with = plan(
+                rest + "checks: {q: SELECT * FROM q WHERE amount < 0;, customers: TABLE customers}", this::describe);
+
+        assertThat(with.jobs().get("checks").inspection().topics().inputs()).containsOnly("q", "db.customers");
+        assertThat(ChecksQuery.namesIn(with.configs().get("shop-checks"))).containsExactly("customers", "q");
+        assertThat(with.configs().get("shop-all")).isEqualTo(without.configs().get("shop-all"));
+        assertThat(with.configs().get("shop-db")).containsEntry("table.definition.header", "true");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            checks: {low: SELECT amont FROM orders}   | pipeline.yaml:5: checks.low: no column 'amont'
+            checks: {low: low.sql}                    | checks.low: no file
+            checks: {low: SELECT 1}                   | checks: the query reads no table
+            checks: {too low: TABLE orders}           | checks: 'too low'
+            stale: 10                                 | stale: is no length of time
+            stale: 1s                                 | choose 5s or more
+            """)
+    void a_mistake_in_checks_or_stale_has_its_place(String keys, String message) {
+        assertThatThrownBy(() -> plan(keys)).hasMessageContaining(message);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** A mirror has the tables a and b, a job makes a view of a, and a sink writes all three. */
@@ -15,18 +16,23 @@ class JudgeTest {
     private final Map<String, Cause> causes = new HashMap<>();
     private final Map<String, Map<String, Cause>> ofTopics = new HashMap<>();
     private final Map<String, Long> times = new HashMap<>(Map.of("mirror", 90L, "job", 80L, "sink", 100L));
+    private long staleBeforeMs;
+    private Map<String, Set<String>> checks = Map.of();
     private Set<String> inputsOfJob = Set.of("a");
     private Set<String> inputsOfSink = Set.of("a", "b", "view");
 
     private Stage stage(String name, Set<String> inputs, Set<String> outputs) {
         return new Stage(
                 name,
-                name.equals("sink"),
+                name.equals("sink")
+                        ? inputs.stream().collect(Collectors.toMap(topic -> topic, Set::of))
+                        : name.equals("job") ? checks : Map.of(),
                 inputs,
                 outputs,
                 causes.get(name),
                 ofTopics.getOrDefault(name, Map.of()),
-                times.get(name));
+                times.get(name),
+                Map.of("view", 537L));
     }
 
     private PipelineVerdict judge(String... own) {
@@ -36,7 +42,7 @@ class JudgeTest {
                 stage("sink", inputsOfSink, Set.of()));
         List<Stage> parts = new ArrayList<>(all);
         parts.removeIf(part -> own.length > 0 && !List.of(own).contains(part.name()));
-        return PipelineVerdict.of("shop", new Judge(all).tablesOf(parts));
+        return PipelineVerdict.of("shop", new Judge(all).tablesOf(parts, staleBeforeMs));
     }
 
     private List<String> tables(String... own) {
@@ -102,5 +108,40 @@ class JudgeTest {
         inputsOfSink = Set.of("b");
 
         assertThat(tables()).containsExactly("job stopped by job!", "b current");
+    }
+
+    @Test
+    void a_table_has_the_rows_that_its_sink_has_counted() {
+        assertThat(judge().tables()).extracting(TableVerdict::rows).containsExactly(null, null, 537L);
+    }
+
+    @Test
+    void a_stale_table_is_trouble_of_the_slowest_part_on_its_way() {
+        staleBeforeMs = 85;
+
+        assertThat(tables()).containsExactly("view behind by job!", "a current", "b current");
+        assertThat(judge().tables().get(0).cause().code()).isEqualTo(Code.STALE);
+    }
+
+    @Test
+    void a_forgotten_pause_is_stale_but_a_load_is_not() {
+        staleBeforeMs = 85;
+
+        give("job", Verdict.STOPPED, null);
+        assertThat(tables()).startsWith("view stopped by job!");
+        give("job", Verdict.LOADING, null);
+        assertThat(tables()).startsWith("view loading by job");
+    }
+
+    @Test
+    void a_check_fails_only_once_its_tables_are_loaded() {
+        checks = Map.of("check x", Set.of("a"), "check y", Set.of("a"));
+        ofTopics.put("job", Map.of("check x", new Cause(Verdict.FAILING, "job", Code.FAILED_CHECK, "")));
+
+        assertThat(tables())
+                .containsExactly(
+                        "check x failing by job!", "a current", "b current", "check y current", "view current");
+        give("mirror", Verdict.LOADING, null);
+        assertThat(judge().trouble()).isFalse();
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param caughtUpRevision the last set of task configs in which the task has reached the end of its input; null for none
  * @param job null for a source or sink, and before the start of a job's instance
  * @param mirror of a mirror's task, or of its connector while it has no task; else null
+ * @param rows those of the target tables that a sink has counted, by topic
  */
 public record Activity(
         RunState state,
@@ -42,23 +44,9 @@ public record Activity(
         @JsonProperty("waits_for") List<String> waitsFor,
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirrorFigures mirror) {
-    public static final Activity NONE = new Activity(
-            RunState.UNASSIGNED,
-            -1,
-            Flow.NONE,
-            0,
-            null,
-            null,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            null,
-            List.of(),
-            null,
-            null,
-            null);
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirrorFigures mirror,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> rows) {
+    public static final Activity NONE = ofProblems(List.of());
 
     private static final long RATE_AGE_MS_MAX = 10_000;
 
@@ -67,6 +55,27 @@ public record Activity(
         warnedAt = Objects.requireNonNullElse(warnedAt, List.of());
         problems = Objects.requireNonNullElse(problems, List.of());
         waitsFor = Objects.requireNonNullElse(waitsFor, List.of());
+        rows = Objects.requireNonNullElse(rows, Map.of());
+    }
+
+    public static Activity ofProblems(List<Problem> problems) {
+        return new Activity(
+                RunState.UNASSIGNED,
+                -1,
+                Flow.NONE,
+                0,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                problems,
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                Map.of());
     }
 
     /** Returns whether a running instance of a job has yet to check its topics and to join its group. */
@@ -98,7 +107,8 @@ public record Activity(
                 waitsFor,
                 caughtUpRevision,
                 job,
-                mirror);
+                mirror,
+                rows);
     }
 
     /**

@@ -59,7 +59,8 @@ public record Messages(UnaryOperator<String> change, UnaryOperator<Problem> chan
                 activity.waitsFor(),
                 activity.caughtUpRevision(),
                 activity.job(),
-                activity.mirror());
+                activity.mirror(),
+                activity.rows());
     }
 
     private Activity.Failure of(Activity.Failure failure) {

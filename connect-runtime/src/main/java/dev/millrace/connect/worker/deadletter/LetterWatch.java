@@ -18,17 +18,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the pending dead letters of this worker's connectors, on a thread of its own. Each table that has some is a problem in the connector's activity. */
-public final class LetterWatch implements AutoCloseable {
+/** Counts the pending dead letters of this worker's connectors. Each table that has some is a problem in the connector's activity. One thread. */
+public final class LetterWatch {
     private static final Logger LOG = LoggerFactory.getLogger(LetterWatch.class);
-    private static final long INTERVAL_MS = 1_000;
 
     /** The letters of further topics count together, for the whole connector. */
     private static final int TOPICS_MAX = 50;
@@ -39,26 +35,14 @@ public final class LetterWatch implements AutoCloseable {
     private final WorkerStorage storage;
     private final ActivityStore activities;
     private final Map<String, LetterCounts> counts = new HashMap<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        var daemon = new Thread(null, work, "dead-letters", 0, false);
-        daemon.setDaemon(true);
-        return daemon;
-    });
 
-    private LetterWatch(ConnectWorker worker) {
+    public LetterWatch(ConnectWorker worker) {
         this.worker = worker;
         this.storage = worker.worker().storage();
         this.activities = storage.activities();
     }
 
-    /** Starts for a started worker. */
-    public static LetterWatch start(ConnectWorker worker) {
-        var watch = new LetterWatch(worker);
-        var unused = watch.thread.scheduleWithFixedDelay(watch::look, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
-        return watch;
-    }
-
-    private void look() {
+    public void look() {
         Map<String, ConnectorPlan> watched =
                 new HashMap<>(storage.plan().image().connectors());
         watched.values()
@@ -67,7 +51,7 @@ public final class LetterWatch implements AutoCloseable {
         for (String name : List.copyOf(counts.keySet())) {
             if (!watched.containsKey(name)) {
                 counts.remove(name);
-                activities.onLetters(name, List.of());
+                activities.onFindings(name, Code.DEAD_LETTERS, List.of());
             }
         }
         watched.forEach((name, plan) -> look(plan, counts.computeIfAbsent(name, first -> new LetterCounts())));
@@ -83,22 +67,25 @@ public final class LetterWatch implements AutoCloseable {
             return;
         }
         try {
-            List<Problem> pending = count(name);
-            activities.onLetters(name, pending);
+            List<Problem> pending = count(worker, name);
+            activities.onFindings(name, Code.DEAD_LETTERS, pending);
             schedule.onCounted(!pending.isEmpty(), startMs, System.currentTimeMillis());
         } catch (RuntimeException e) { // The connector may lack the right to read its queue, or have been deleted.
             LOG.debug("Dead letters are not counted, will try again: connector={} error={}", name, e.toString());
             schedule.onFailure(System.currentTimeMillis());
-            if (failed > 0 && activities.letters(name).isEmpty()) {
-                activities.onLetters(
+            if (failed > 0
+                    && activities.findings(name).stream().noneMatch(found -> found.code() == Code.DEAD_LETTERS)) {
+                activities.onFindings(
                         name,
+                        Code.DEAD_LETTERS,
                         List.of(Code.DEAD_LETTERS.of(
                                 "Rows are set aside, and can't be counted; millrace dlq list {} tells why", name)));
             }
         }
     }
 
-    private List<Problem> count(String connector) {
+    /** Returns a problem for each table with pending letters. Waits for the brokers. */
+    public static List<Problem> count(ConnectWorker worker, String connector) {
         Map<String, Long> byTopic = new TreeMap<>();
         try (var queue = new ConnectorQueue(worker, connector)) {
             queue.read((partition, end) -> 0, letter -> {
@@ -123,10 +110,5 @@ public final class LetterWatch implements AutoCloseable {
                 ? Code.DEAD_LETTERS.of("{}{}; see millrace dlq list {}", rows, state, connector)
                 : Code.DEAD_LETTERS.of(
                         "{} of {}{}; see millrace dlq list {}", rows, Term.table(topic), state, connector);
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
     }
 }

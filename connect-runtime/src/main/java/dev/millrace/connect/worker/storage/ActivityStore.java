@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,8 @@ public final class ActivityStore implements StorageLog.Reader {
     private final @Nullable String topic;
     private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();
     private final Map<WorkId, Activity> own = new ConcurrentHashMap<>();
-    private final Map<String, List<Problem>> letters = new ConcurrentHashMap<>();
+    private final Map<String, List<Problem>> findings = new ConcurrentHashMap<>();
+    private volatile Map<String, Map<String, Long>> freshness = Map.of();
 
     /** @param topic null to keep this worker's activity in memory only */
     public ActivityStore(@Nullable String topic) {
@@ -51,13 +55,27 @@ public final class ActivityStore implements StorageLog.Reader {
         own.compute(id, (key, old) -> activity);
     }
 
-    /** Returns the problems about the pending dead letters of a connector on this worker. They become part of its activity. */
-    public List<Problem> letters(String connector) {
-        return letters.getOrDefault(connector, List.of());
+    /** Returns the problems that this worker has found in a connector's topics, such as pending dead letters. They become part of its activity. */
+    public List<Problem> findings(String connector) {
+        return findings.getOrDefault(connector, List.of());
     }
 
-    public void onLetters(String connector, List<Problem> problems) {
-        letters.compute(connector, (name, old) -> problems.isEmpty() ? null : problems);
+    /** Replaces a connector's findings of one kind. */
+    public synchronized void onFindings(String connector, Code kind, List<Problem> problems) {
+        List<Problem> all = Stream.concat(
+                        findings(connector).stream().filter(found -> found.code() != kind), problems.stream())
+                .sorted(Comparator.comparing(Problem::code))
+                .toList();
+        findings.compute(connector, (name, old) -> all.isEmpty() ? null : all);
+    }
+
+    /** Returns the times of the source's states that a sink's tables show, by topic; null unless the sink belongs to a watched pipeline. */
+    public @Nullable Map<String, Long> freshness(String sink) {
+        return freshness.get(sink);
+    }
+
+    public void onFreshness(Map<String, Map<String, Long>> bySink) {
+        freshness = bySink;
     }
 
     /** Returns whether a connector or task is on this worker. */

@@ -11,7 +11,10 @@ import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.storage.ActivityStore;
+import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.TargetFigures;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the activity of a connector or task from its counters and failures, across its restarts. One thread. */
@@ -89,23 +93,30 @@ final class ActivityTracker {
         if (figures != null) {
             figures.warning().ifPresent(problems::add);
         }
+        // Commands and the console show the rows of a check as they do a warning.
+        List<Problem> findings = run.thread() instanceof ConnectorThread
+                ? findings(run.thread().plan().name())
+                : List.of();
+        findings.stream().filter(found -> found.code() == Code.FAILED_CHECK).forEach(problems::add);
         List<String> warnings = problems.stream().map(Problem::toString).toList();
         warnedAt.keySet().retainAll(Set.copyOf(warnings));
         List<String> waitsFor = List.of();
         JobFigures job = null;
+        Map<String, Long> rows = Map.of();
         if (run.thread() instanceof TaskThread task) {
             AbstractJobTask instance = task.job();
             job = instance == null ? null : instance.figures();
             sample(task, job, trouble == null && task.state() == RunState.RUNNING, nowMs);
             waitsFor = task.waitsFor();
+            TargetFigures target = task.counters().target();
+            target.setFreshness(published.freshness(task.plan().name()));
+            rows = target.rows();
             task.counters().sampleIdleness(nowMs);
             if (task.counters().catchUp().hasCaughtUp()) {
                 caughtUpRevision = task.plan().tasksRevision();
             }
         }
-        if (run.thread() instanceof ConnectorThread) {
-            problems.addAll(published.letters(run.thread().plan().name()));
-        }
+        problems.addAll(findings);
         Optional.ofNullable(lastError).ifPresent(error -> problems.add(0, error));
         Optional.ofNullable(run.thread().failure()).ifPresent(error -> problems.add(0, shown(Problem.from(error))));
         long busySinceMs = run.thread().busySinceMs();
@@ -126,7 +137,14 @@ final class ActivityTracker {
                 waitsFor,
                 caughtUpRevision,
                 job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()),
-                figures);
+                figures,
+                rows);
+    }
+
+    private List<Problem> findings(String connector) {
+        return Stream.concat(published.findings(connector).stream(), DueRepairs.of(published, connector).stream())
+                .map(found -> found.hide(hideSecrets))
+                .toList();
     }
 
     private @Nullable MirrorFigures mirror(PluginThread thread, @Nullable Trouble trouble, long nowMs) {

@@ -4,9 +4,12 @@ import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.group.WorkerGroup;
+import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +54,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         private @Nullable Activity activity;
         private CompletableFuture<?> write = CompletableFuture.allOf();
         private long writtenAtMs;
+        private volatile List<Problem> repairs = List.of();
 
         private Published(ActivityTracker tracker) {
             this.tracker = tracker;
@@ -147,6 +151,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
                 state, workerId, trace(run.thread().failure()), run.thread().version());
         Activity activity = last.tracker.of(run, nowMs);
         storage.activities().onOwn(id, activity);
+        keepRepairs(id, activity, last);
         // During an outage of the brokers, only changes of state are queued.
         boolean settled = last.write.isDone() && nowMs - last.writtenAtMs >= INTERVAL_MS;
         boolean newStatus = !status.equals(last.status)
@@ -166,6 +171,25 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
             last.write = CompletableFuture.allOf(
                     last.write, storage.statuses().put(storage.log(), id, status, group.generation()));
             last.status = status;
+        }
+    }
+
+    /** A warning ends with its task, while the harm to the target stays. Each is stored once, so that a verification can end it. */
+    private void keepRepairs(WorkId id, Activity activity, Published last) {
+        List<Problem> raised = activity.problems().stream()
+                .filter(problem -> problem.code() == Code.NEEDS_REPAIR && problem.isWarning())
+                .map(problem -> new Problem(problem.code(), problem.subject(), false, problem.text()))
+                .toList();
+        List<Problem> before = last.repairs;
+        last.repairs = raised;
+        if (!before.containsAll(raised)) {
+            var unused = new DueRepairs(storage)
+                    .update(id.connector(), problem -> false, raised)
+                    .exceptionally(error -> {
+                        LOG.warn("A due repair is not stored, will try again: {} error={}", id, error.toString());
+                        last.repairs = before;
+                        return null;
+                    });
         }
     }
 
@@ -201,6 +225,11 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         obsolete.stream().filter(this::isObsolete).forEach(id -> {
             storage.statuses().remove(storage.log(), id);
             Futures.get(storage.activities().put(storage.log(), id, null), "remove the activity of " + id);
+            if (!id.namesTask()) {
+                Futures.get(
+                        new DueRepairs(storage).update(id.connector(), problem -> true, List.of()),
+                        "remove the repairs of " + id);
+            }
         });
     }
 

@@ -1,8 +1,10 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -115,6 +117,11 @@ final class Supervisor {
     /** A plugin that has filled the heap would do so again, and endanger all others. Only its own config may ask for that. */
     private OptionalLong restartDelayMs() {
         Throwable failure = thread.failure();
+        if (failure != null
+                && thread.plan().config().containsKey(AbstractJobConnector.APPLICATION_ID)
+                && RestartPolicy.awaitsInput(Problem.from(failure))) {
+            return OptionalLong.of(policy.waitMs(restarts));
+        }
         boolean outOfMemory = failure != null && Failures.outOfMemory(failure).isPresent();
         return outOfMemory && !thread.plan().config().containsKey(RestartPolicy.ATTEMPTS)
                 ? OptionalLong.empty()

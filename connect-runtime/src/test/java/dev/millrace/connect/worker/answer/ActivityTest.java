@@ -10,6 +10,7 @@ import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ActivityTest {
@@ -28,7 +29,8 @@ class ActivityTest {
             List.of(),
             null,
             null,
-            null);
+            null,
+            Map.of());
 
     @Test
     void a_recent_rate_is_shown() {

@@ -8,6 +8,7 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WithoutMessagesTest {
@@ -68,7 +69,8 @@ class WithoutMessagesTest {
                 List.of(),
                 null,
                 null,
-                null);
+                null,
+                Map.of());
         var part = new StatusDetails.Part(0, RunState.FAILED, "w:1", null, activity);
 
         StatusDetails shown = WithoutMessages.of(

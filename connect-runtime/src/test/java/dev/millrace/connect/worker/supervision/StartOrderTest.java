@@ -60,7 +60,8 @@ class StartOrderTest {
                         List.of(),
                         revision,
                         null,
-                        null));
+                        null,
+                        Map.of()));
     }
 
     private boolean isBehind() {

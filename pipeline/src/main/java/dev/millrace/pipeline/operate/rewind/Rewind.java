@@ -9,6 +9,7 @@ import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
@@ -226,6 +227,7 @@ public final class Rewind {
             clearTarget(sink, filled.stream().filter(sink::reads).toList());
         }
         Stream.concat(extent.writers().stream(), extent.sinks().stream()).forEach(this::discardLetters);
+        forgetRepairs();
         Optional.ofNullable(worker.writable().positions()).ifPresent(positions -> positions.voidPositionsOf(filled));
         renewal.renew(filled);
         context.progress("removing schemas");
@@ -233,6 +235,18 @@ public final class Rewind {
                         worker,
                         extent.writers().stream().map(DeployedPart::config).toList())
                 .retire(extent.topics());
+    }
+
+    /** The rows of these tables are all written again. */
+    private void forgetRepairs() {
+        Set<String> topics = new TreeSet<>(extent.topics());
+        extent.sources().forEach(source -> topics.addAll(source.resent()));
+        for (String part : extent.connectors()) {
+            Futures.get(
+                    new DueRepairs(worker.writable())
+                            .update(part, problem -> DueRepairs.isAbout(problem, topics), List.of()),
+                    "remove the due repairs of " + part);
+        }
     }
 
     /** Their records come again, so a replay would double them. A source's letter has its topic from before any router. */

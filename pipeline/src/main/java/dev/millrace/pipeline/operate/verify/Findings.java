@@ -7,11 +7,13 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -43,7 +45,7 @@ final class Findings {
     }
 
     final ConnectorType type;
-    private final String part;
+    final String part;
     private final Map<String, Table> tables = new TreeMap<>();
     private final Map<String, Long> badRows = new TreeMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -79,6 +81,20 @@ final class Findings {
             failure = reason;
             cause = error == null ? null : RecordStages.reason(error);
         }
+    }
+
+    /** Notes a check with rows. */
+    void onFailedCheck(Problem check) {
+        onOutdated(Objects.requireNonNull(check.subject()).name() + " is failing");
+        rows.add(check.toString());
+    }
+
+    boolean differs(String table) {
+        return tables.containsKey(table) && table(table).wrong() > 0;
+    }
+
+    Set<String> tables() {
+        return tables.keySet();
     }
 
     /** Notes a part that has yet to pass rows on. */

@@ -14,8 +14,12 @@ import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
+import dev.millrace.pipeline.verdict.CheckResults;
+import dev.millrace.pipeline.verdict.TableVerdict;
+import dev.millrace.pipeline.verdict.Verdicts;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.TargetRow;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.QueryPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,7 +149,42 @@ final class Inspection implements AutoCloseable {
                 all.add(checkSource(part, read));
             }
         }
+        List<TableVerdict> verdicts = context.isLive()
+                ? Verdicts.tablesOf(worker.worker(), pipeline.deployment(), Map.of(), System.currentTimeMillis())
+                : List.of();
+        sinks.forEach(sink -> noteLostTables(sink, verdicts));
+        // Between two runs, a difference may be only a change that the next run brings.
+        if (context.isLive() || all.stream().allMatch(Findings::agree)) {
+            var marks = new RepairMarks(worker.worker(), verdicts, tables.isEmpty());
+            sinks.forEach(marks::update);
+            all.stream().filter(findings -> findings.type != ConnectorType.SINK).forEach(marks::update);
+        }
+        all.addAll(failedChecks());
         return new Verdict(ofSinks.name(), all);
+    }
+
+    private void noteLostTables(SinkCheck sink, List<TableVerdict> verdicts) {
+        for (TableVerdict table : tables.isEmpty() ? verdicts : List.<TableVerdict>of()) {
+            var cause = table.cause();
+            if (cause != null
+                    && table.part().equals(sink.part.connector())
+                    && cause.code() == Code.MISSING_TABLE
+                    && worker.worker().startOrder().lacksTable(cause.part(), table.name())) {
+                sink.findings.onOutdated(cause.text());
+            }
+        }
+    }
+
+    private List<Findings> failedChecks() {
+        List<Findings> failed = new ArrayList<>();
+        for (DeployedPart part : tables.isEmpty() ? pipeline.selected() : List.<DeployedPart>of()) {
+            var findings = new Findings(part);
+            CheckResults.read(worker, part.config()).forEach(findings::onFailedCheck);
+            if (!findings.agree()) {
+                failed.add(findings);
+            }
+        }
+        return failed;
     }
 
     private Findings checkSource(DeployedPart source, Map<String, QueryTable> read) throws InterruptedException {

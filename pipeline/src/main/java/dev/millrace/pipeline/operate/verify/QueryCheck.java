@@ -12,7 +12,6 @@ import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.sql.QueryTasks;
 import dev.millrace.pipeline.sql.SqlJob;
-import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
@@ -26,7 +25,6 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.process.RecordCollector;
-import dev.millrace.streams.record.topic.TopicFormat;
 import dev.millrace.streams.state.table.TableStorage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,9 +58,7 @@ final class QueryCheck {
     QueryCheck(ConnectWorker connect, DeployedPart job) {
         JobConfig config = JobConfig.of(job.config());
         this.worker = connect.worker();
-        var descriptions = new WorkerDescriptions(connect.settings(), connect.tableCheck(), worker.secrets());
-        Map<String, Object> serdes = descriptions.serdeSettings(config.config());
-        this.format = new TopicRows(new TopicFormat(SqlJob.formatIn(serdes), serdes));
+        this.format = SqlJob.rowsOn(connect, config.config());
         this.findings = new Findings(job);
         this.job = job;
         this.plan = PlanJson.read(config.settings().getOrDefault(SqlJob.PLAN, ""));

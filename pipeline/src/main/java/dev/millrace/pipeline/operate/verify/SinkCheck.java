@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -140,6 +141,13 @@ final class SinkCheck implements AutoCloseable {
 
     void onTable(String topic, String table) {
         tablesByTopic.computeIfAbsent(topic, absent -> new HashSet<>()).add(table);
+    }
+
+    /** Returns the compared tables of each topic. */
+    Map<String, Set<String>> compared() {
+        Map<String, Set<String>> compared = new TreeMap<>(tablesByTopic);
+        compared.values().removeIf(tables -> !tables.stream().allMatch(this::wants));
+        return compared;
     }
 
     /** Notes that the rows of a topic are not all known. Without a known row, they may be in any table. */

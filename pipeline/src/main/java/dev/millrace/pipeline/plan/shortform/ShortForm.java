@@ -132,7 +132,8 @@ public final class ShortForm {
         wiring.requireInputsOfJobs();
 
         List<Subscription> readers = new ArrayList<>();
-        jobTopics.values().forEach(job -> readers.add(wiring.of(job)));
+        List<Subscription> checks = new ArrayList<>();
+        jobTopics.forEach((name, job) -> (pipeline.isChecks(name) ? checks : readers).add(wiring.of(job)));
         pipeline.connectors().forEach((name, config) -> {
             if (Part.isSink(config)) {
                 Subscription subscription = Subscription.in(config, wiring.written());
@@ -141,6 +142,8 @@ public final class ShortForm {
                 converters.add(pipeline.places().place("connectors", name), subscription.topics());
             }
         });
+        List<Subscription> besideChecks = List.copyOf(readers);
+        readers.addAll(checks);
         List<Subscription> others = List.copyOf(readers);
 
         for (Endpoint sink : pipeline.shortForm().sinks()) {
@@ -150,7 +153,8 @@ public final class ShortForm {
         }
         sinks.forEach(sink -> sink.end().adapt(sink, withoutReaders()));
         for (SourceDraft source : sources) {
-            source.adapt(peersOf(source, source.topics().stream().anyMatch(own -> wiring.mayBeRead(own, others))));
+            source.describeEmptyTables(peersOf(source, wiring, besideChecks));
+            source.adapt(peersOf(source, wiring, others));
             wiring.requireRead(source, readers);
             retention.addTo(source);
             division.divideSource(source);
@@ -161,8 +165,9 @@ public final class ShortForm {
     }
 
     /** Returns the parts around a source. */
-    private Peers peersOf(SourceDraft source, boolean isShared) {
+    private Peers peersOf(SourceDraft source, Wiring wiring, List<Subscription> otherReaders) {
         List<Topics> written = source.topics();
+        boolean isShared = written.stream().anyMatch(own -> wiring.mayBeRead(own, otherReaders));
         List<EndDraft> readers = new ArrayList<>(sinks);
         readers.removeIf(sink -> written.stream().noneMatch(sink::uses));
         Set<Trait> traits = Stream.concat(sinks.stream().map(Draft::config), pipeline.connectors().values().stream())
@@ -359,6 +364,7 @@ public final class ShortForm {
                 new Places(pipeline.places().file(), pipeline.places().lines(), origins),
                 Pipeline.ShortForm.NONE,
                 pipeline.hook(),
+                pipeline.staleMs(),
                 division.result(),
                 jobOutputs.warnings());
     }

@@ -74,12 +74,15 @@ final class SourceDraft extends Draft<SourceEnd> {
     }
 
     /** A definition has no value, so it can pass no transformation that changes columns or makes a key of them. */
-    void adapt(Peers peers) {
+    void describeEmptyTables(Peers peers) {
         if (keepsColumns()
                 && !PlannedTopics.changesKeys(config())
                 && peers.allReaders(sink -> sink.keepsColumns() && sink.has(Trait.TAKES_DEFINITIONS))) {
             end().settings(SettingRole.DEFINITIONS).forEach(setting -> set(setting, "true"));
         }
+    }
+
+    void adapt(Peers peers) {
         end().adapt(this, peers);
     }
 

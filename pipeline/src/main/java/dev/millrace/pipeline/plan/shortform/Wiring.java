@@ -37,6 +37,7 @@ final class Wiring {
         this.jobs = jobs;
         this.declared = declared;
         this.written = writers.stream()
+                .filter(writer -> !pipeline.isChecks(writer.name()))
                 .flatMap(writer -> writer.known().stream())
                 .distinct()
                 .toList();
@@ -85,15 +86,16 @@ final class Wiring {
                         && other.start().length() > family.start().length());
     }
 
-    /** Returns all topics that no job reads. */
+    /** Returns all topics that no job reads. A check takes no table away from a sink. */
     private Subscription unread(Place from) {
         for (Writer writer : writers) {
             if (writer.topics() == null) {
                 throw from.error("is needed, since the topics of " + writer.place() + " are not known: name them");
             }
         }
-        List<Topics> read = jobs.values().stream()
-                .flatMap(job -> of(job).topics().stream())
+        List<Topics> read = jobs.entrySet().stream()
+                .filter(job -> !pipeline.isChecks(job.getKey()))
+                .flatMap(job -> of(job.getValue()).topics().stream())
                 .filter(Topics::isOne)
                 .distinct()
                 .toList();

@@ -127,6 +127,16 @@ public record DeploymentDescription(String deployment, List<Part> parts, List<Ta
                 .orElse("");
     }
 
+    private String headline() {
+        return parts.stream().anyMatch(Part::hasTrouble)
+                ? ": " + state()
+                : tables.stream()
+                        .filter(TableVerdict::trouble)
+                        .findFirst()
+                        .map(worst -> ": " + worst.verdict())
+                        .orElse("");
+    }
+
     public List<String> lines(boolean traces) {
         var table = new TextTable(
                 "part", "type", "state", "tasks", "records", "per second", "lag", "failed records", "failures");
@@ -155,8 +165,7 @@ public record DeploymentDescription(String deployment, List<Part> parts, List<Ta
                 failed.errorLines(traces).forEach(line -> errors.add("  " + line));
             }
         }
-        List<String> lines = new ArrayList<>(List.of(
-                "deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
+        List<String> lines = new ArrayList<>(List.of("deployment " + deployment + headline(), ""));
         lines.addAll(table.lines());
         lines.addAll(new TableVerdicts(tables).lines());
         parts.forEach(part -> lines.addAll(MirrorText.lines(part.name(), part.mirror())));

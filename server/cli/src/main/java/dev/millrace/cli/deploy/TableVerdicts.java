@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The verdicts on some target tables, with the worst of each pipeline first. */
@@ -68,7 +69,7 @@ public record TableVerdicts(List<TableVerdict> tables) {
 
     /** Returns a row for each table, after an empty line. Without tables, it returns the troubles of the parts. */
     public List<String> lines() {
-        var text = new TextTable("table", "sink", "verdict", "as of", "cause");
+        var text = new TextTable("table", "sink", "verdict", "rows", "as of", "cause");
         List<TableVerdict> named =
                 tables.stream().filter(table -> table.table() != null).toList();
         for (TableVerdict table : named) {
@@ -78,6 +79,7 @@ public record TableVerdicts(List<TableVerdict> tables) {
                     table.name(),
                     table.part(),
                     table.verdict(),
+                    Objects.<Object>requireNonNullElse(table.rows(), ""),
                     asOf == null ? "" : Instant.ofEpochMilli(asOf).truncatedTo(ChronoUnit.SECONDS),
                     cause == null ? "" : cause.text());
         }

@@ -31,9 +31,9 @@ final class FollowedQueries implements RunWatch.Renewal {
 
     @Override
     public boolean maybeDeploy(Progress progress) throws InterruptedException {
-        boolean hasFailed = progress.failure()
-                .filter(failure -> JobConfig.isQuery(server.connectWorker().config(failure.connector())))
-                .isPresent();
+        boolean hasFailed = progress.failures()
+                .anyMatch(failure -> !progress.isWait(failure)
+                        && JobConfig.isQuery(server.connectWorker().config(failure.connector())));
         if (server.runsOperation() || !(hasFailed || haveFilesChanged(progress))) {
             return false;
         }

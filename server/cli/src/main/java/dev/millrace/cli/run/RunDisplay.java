@@ -6,11 +6,14 @@ import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Completion;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Shows the progress, the troubles, the warnings and the repeated queries of a run. Not thread-safe. */
 final class RunDisplay {
@@ -22,6 +25,7 @@ final class RunDisplay {
     private final long startedMs;
     private final boolean finite;
     private final ProgressBar bar;
+    private Set<String> failedChecks = Set.of();
     private final Set<String> shownWarnings = new HashSet<>();
     private Map<String, Trouble> troubles = Map.of();
 
@@ -66,6 +70,24 @@ final class RunDisplay {
 
     boolean showsWarnings(long nowMs) {
         return nowMs - startedMs >= WARNINGS_AFTER_MS;
+    }
+
+    /** Shows a check when it begins to fail, and when it passes again. */
+    void showFindings(List<Problem> findings) {
+        Map<String, Problem> failed = new TreeMap<>();
+        findings.stream()
+                .filter(found -> found.code() == Code.FAILED_CHECK)
+                .forEach(found -> failed.put(
+                        found.subject() == null ? "checks" : found.subject().name(), found));
+        failed.forEach((check, problem) -> {
+            if (!failedChecks.contains(check)) {
+                console.line("warning: " + problem);
+            }
+        });
+        failedChecks.stream()
+                .filter(check -> !failed.containsKey(check))
+                .forEach(check -> console.line(check + " passes again"));
+        failedChecks = failed.keySet();
     }
 
     void warn(String warning) {

@@ -22,9 +22,11 @@ import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.pipeline.report.DeadLetters;
 import dev.millrace.pipeline.report.FailureLine;
 import dev.millrace.pipeline.report.Finding;
+import dev.millrace.pipeline.report.LastVerdicts;
 import dev.millrace.pipeline.report.Outcome;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.pipeline.rollout.OwnWorkerRollout;
+import dev.millrace.pipeline.verdict.TableWatch;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.connect.verify.FormerRows;
@@ -168,10 +170,11 @@ record RunSession(
 
     private void runOnce(RunStorage storage, Predicate<String> beginsAgain) throws InterruptedException {
         deploy(beginsAgain);
-        RunReport report = watch(true, storage, System.currentTimeMillis(), () -> false, RunWatch.Renewal.NONE)
-                .report(0, "", "");
+        Outcome outcome = watch(true, storage, System.currentTimeMillis(), () -> false, RunWatch.Renewal.NONE);
+        RunReport report = outcome.report(0, "", "");
         Summary.ofParts(report).forEach(console::line);
-        if (report.stopped() || report.failed()) {
+        // A failed check is no reason to leave an operation half done.
+        if (report.stopped() || !outcome.verdicts().failedChecks().containsAll(report.errors())) {
             throw new PipelineException(
                     report.stopped()
                             ? List.of("stopped before the end of the input: repeat the command")
@@ -215,27 +218,40 @@ record RunSession(
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
             var watch = new RunWatch(progress, new FailureLine(graph, worker), backlog, storage, display, stop, () -> {
                 step.onTick();
+                display.showFindings(
+                        LastVerdicts.findings(worker.worker(), part.configs().keySet()));
                 descriptions.keepTopics(worker.worker(), graph, false);
             });
             if (!untilDone) {
                 sweeper.start();
-                watch.untilStopped(renewal);
+                try (TableWatch tables = TableWatch.start(worker)) {
+                    watch.untilStopped(renewal);
+                }
                 descriptions.keepTopics(worker.worker(), graph, true);
-                return Outcome.stopped(progress.get());
+                return stopped(progress.get());
             }
             Optional<List<Finding>> end =
                     watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()), isOperated);
             descriptions.keepTopics(worker.worker(), graph, true);
-            if (end.isPresent()) {
-                sweeper.afterRun();
-                step.onThrough();
+            if (end.isEmpty()) {
+                return stopped(progress.get());
             }
-            return end.map(findings ->
-                            new Outcome(true, progress.get(), findings, new DeadLetters(reader).count(graph)))
-                    .orElseGet(() -> Outcome.stopped(progress.get()));
+            sweeper.afterRun();
+            step.onThrough();
+            List<DeadLetters.Count> letters = new DeadLetters(reader).count(graph);
+            boolean hasLetters = letters.stream().anyMatch(count -> count.records() > 0);
+            return new Outcome(
+                    true, progress.get(), end.get(), letters, LastVerdicts.atEnd(worker, part.configs(), hasLetters));
         } finally {
             warnOfSlots(statuses);
         }
+    }
+
+    private Outcome stopped(Progress progress) {
+        return Outcome.stopped(
+                progress,
+                LastVerdicts.atStop(
+                        server.connectWorker().worker(), part.configs().keySet()));
     }
 
     /** No status and no alert tells of a slot after the end of this process. */

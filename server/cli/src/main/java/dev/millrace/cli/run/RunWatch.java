@@ -78,7 +78,7 @@ final class RunWatch {
             long nowMs = System.currentTimeMillis();
             // A source that an operation has stopped looks like one whose input has ended.
             boolean waits = isOperated.getAsBoolean();
-            Progress progress = look(snapshots.get(), nowMs);
+            Progress progress = look(snapshots.get(), false, nowMs);
             Optional<End> end = waits ? Optional.empty() : watch.check(progress, nowMs);
             if (end.isPresent() && !isOperated.getAsBoolean()) {
                 storage.require();
@@ -97,7 +97,7 @@ final class RunWatch {
         do {
             long nowMs = System.currentTimeMillis();
             Progress present = snapshots.get();
-            Progress progress = look(renewal.maybeDeploy(present) ? snapshots.get() : present, nowMs);
+            Progress progress = look(renewal.maybeDeploy(present) ? snapshots.get() : present, true, nowMs);
             quietTicks = progress.equals(last) ? Math.min(quietTicks + 1, QUIET_TICKS) : 0;
             last = progress;
             if (!topicsChecked && display.showsWarnings(nowMs)) {
@@ -107,9 +107,12 @@ final class RunWatch {
         } while (!stop.await(quietTicks == QUIET_TICKS ? IDLE_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS));
     }
 
-    private Progress look(Progress progress, long nowMs) {
-        progress.failure().ifPresent(failure -> {
-            throw new PipelineException(failures.of(failure));
+    private Progress look(Progress progress, boolean mayWait, long nowMs) {
+        progress.failures().forEach(failure -> {
+            if (!mayWait || !progress.isWait(failure)) {
+                throw new PipelineException(failures.of(failure));
+            }
+            display.warn(failure.title() + " waits until its table or column is back");
         });
         if (Math.abs(nowMs - shownAtMs) >= TICK_MS) {
             shownAtMs = nowMs;

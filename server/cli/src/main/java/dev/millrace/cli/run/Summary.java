@@ -1,5 +1,6 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.cli.deploy.TableVerdicts;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
@@ -41,6 +42,7 @@ final class Summary {
         lines.add(String.format(
                 Locale.ROOT, "%s %s after %.1f s", report.pipeline(), state(pipeline, report), report.seconds()));
         lines.addAll(ofParts(report));
+        new TableVerdicts(report.tables()).troubles().forEach(trouble -> lines.add("  " + trouble));
         lines.add("  data in " + report.data());
         lines.add("  topics on " + report.bootstrapServers());
         lines.replaceAll(TerminalText::line);

@@ -37,6 +37,7 @@ class RunServerConfigTest {
                 new Places(Path.of("pipeline.yaml"), Map.of()),
                 Pipeline.ShortForm.NONE,
                 null,
+                null,
                 Pipeline.Parallelism.ONE,
                 List.of());
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());

@@ -34,6 +34,7 @@ class SummaryTest {
                 new Places(Path.of("pipeline.yaml"), Map.of()),
                 Pipeline.ShortForm.NONE,
                 null,
+                null,
                 Pipeline.Parallelism.ONE,
                 List.of());
     }
@@ -65,6 +66,7 @@ class SummaryTest {
                         List.of(),
                         "/data",
                         "b:9092",
+                        List.of(),
                         List.of()),
                 pipeline,
                 shown -> new QueryView(new ViewQuery(shown, LocalPlugins.ends(List.of()), List.of())).render());

@@ -37,7 +37,18 @@ class CopySummaryTest {
                         0),
                 new Account("b", Account.Kind.SINK, written, written, 0, 0, List.of(), 0, 0, 0));
         var report = new RunReport(
-                "copy-1", through, stopped, 2.5, parts, Map.of(), Map.of(), List.of(), "data/copy-1", "", List.of());
+                "copy-1",
+                through,
+                stopped,
+                2.5,
+                parts,
+                Map.of(),
+                Map.of(),
+                List.of(),
+                "data/copy-1",
+                "",
+                List.of(),
+                List.of());
 
         assertThat(CopySummary.lines(report, false))
                 .containsExactly(outcome, "  warning: late", "  data in data/copy-1");
@@ -46,7 +57,8 @@ class CopySummaryTest {
     @Test
     void says_that_no_rows_are_new_only_without_a_warning() {
         List<Account> parts = List.of(new Account("a", Account.Kind.SOURCE, 0, 0, 0, 0, List.of(), 0, 0, 0));
-        var report = new RunReport("copy-1", true, false, 2.5, parts, Map.of(), Map.of(), List.of(), "", "", List.of());
+        var report = new RunReport(
+                "copy-1", true, false, 2.5, parts, Map.of(), Map.of(), List.of(), "", "", List.of(), List.of());
 
         assertThat(CopySummary.lines(report, false)).startsWith("No new rows: --fresh reads all rows again");
     }

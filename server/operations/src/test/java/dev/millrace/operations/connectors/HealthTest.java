@@ -13,6 +13,7 @@ import dev.millrace.operations.connectors.Health.State;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,8 @@ class HealthTest {
                 List.of(waitsFor),
                 null,
                 null,
-                null);
+                null,
+                Map.of());
         return new StatusDetails.Part(0, state, "worker", null, activity);
     }
 

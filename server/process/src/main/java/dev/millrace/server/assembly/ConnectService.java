@@ -7,12 +7,12 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.code.Exposure;
-import dev.millrace.connect.worker.deadletter.LetterWatch;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.notify.Notifier;
 import dev.millrace.pipeline.operate.rewind.Sweeper;
+import dev.millrace.pipeline.verdict.TableWatch;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
@@ -53,7 +53,7 @@ class ConnectService {
     private volatile @Nullable Expiry expiry;
     private volatile @Nullable Notifier notifier;
     private volatile @Nullable Sweeper sweeper;
-    private volatile @Nullable LetterWatch letters;
+    private volatile @Nullable TableWatch tables;
     private volatile boolean started;
     private volatile boolean stopped;
 
@@ -187,7 +187,7 @@ class ConnectService {
             expiry = held ? null : Expiry.start(here); // A run has its own.
             notifier = held ? null : Notifier.start(here);
             sweeper = held ? null : Sweeper.start(here);
-            letters = held ? null : LetterWatch.start(here);
+            tables = held ? null : TableWatch.start(here);
         }
         return here;
     }
@@ -198,7 +198,7 @@ class ConnectService {
         Optional.ofNullable(expiry).ifPresent(Expiry::close);
         Optional.ofNullable(notifier).ifPresent(Notifier::close);
         Optional.ofNullable(sweeper).ifPresent(Sweeper::close);
-        Optional.ofNullable(letters).ifPresent(LetterWatch::close);
+        Optional.ofNullable(tables).ifPresent(TableWatch::close);
         if (worker != null) {
             worker.close();
         }

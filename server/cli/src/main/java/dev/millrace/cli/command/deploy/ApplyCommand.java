@@ -22,9 +22,11 @@ import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.Descriptions;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +77,7 @@ public final class ApplyCommand extends RestCommand {
                 .warnings()
                 .forEach(warning -> invocation.progress(
                         Finding.of(warning, plan.connectors()).text()));
-        if (invocation.has("recompute")) {
+        if (invocation.has("recompute") || changesOnlyChecks(invocation, client, plan)) {
             String whole = invocation
                     .value("deployment")
                     .orElse(
@@ -85,13 +87,27 @@ public final class ApplyCommand extends RestCommand {
             return new Recomputing(whole, plan.connectors(), new OfPlan(invocation, client, plan))
                     .run(invocation, client, watch);
         }
-        return RolloutResult.of(send(invocation, client, plan, dryRun), dryRun, plan.connectors(), watch);
+        return RolloutResult.of(send(invocation, client, plan, dryRun, false), dryRun, plan.connectors(), watch);
+    }
+
+    /** Returns whether the job of the checks is the only one with a change. No target has its results, so it is recomputed unasked. */
+    static boolean changesOnlyChecks(Invocation invocation, RestClient client, Plan plan) throws UsageException {
+        List<String> checks = plan.connectors().stream()
+                .filter(part -> !ChecksQuery.namesIn(part.config()).isEmpty())
+                .map(DeclaredConnector::name)
+                .toList();
+        return !checks.isEmpty()
+                && send(invocation, client, plan, true, true).changes().stream()
+                        .filter(Change::outdatesResults)
+                        .map(Change::connector)
+                        .toList()
+                        .equals(checks);
     }
 
     private record OfPlan(Invocation invocation, RestClient client, Plan plan) implements Recomputing.Rollout {
         @Override
         public ApplyReport send(boolean dryRun) throws UsageException {
-            return ApplyCommand.send(invocation, client, plan, dryRun);
+            return ApplyCommand.send(invocation, client, plan, dryRun, true);
         }
 
         @Override
@@ -129,7 +145,8 @@ public final class ApplyCommand extends RestCommand {
         return Planner.plan(declaration, ends, job -> client.isMillrace(), descriptions);
     }
 
-    static ApplyReport send(Invocation invocation, RestClient client, Plan plan, boolean dryRun) throws UsageException {
+    static ApplyReport send(Invocation invocation, RestClient client, Plan plan, boolean dryRun, boolean recomputes)
+            throws UsageException {
         Declaration declaration = plan.declaration();
         if (invocation.has("prune") && declaration.kind() == Declaration.Kind.FILE) {
             throw new UsageException("--prune needs the whole deployment: name the folder instead of one file");
@@ -147,7 +164,7 @@ public final class ApplyCommand extends RestCommand {
         Set<Flag> flags = Stream.of(Flag.values())
                 .filter(flag -> switch (flag) {
                     case DRY_RUN -> dryRun;
-                    case RECOMPUTE -> dryRun && invocation.has("recompute");
+                    case RECOMPUTE -> dryRun && recomputes;
                     case PRUNE -> invocation.has("prune");
                     case TAKE_OVER -> invocation.has("take-over");
                     case STRICT -> declaration.kind() == Declaration.Kind.PIPELINE;

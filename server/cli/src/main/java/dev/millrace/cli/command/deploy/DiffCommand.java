@@ -29,7 +29,8 @@ public final class DiffCommand extends RestCommand {
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
         Plan plan = ApplyCommand.plan(invocation, client);
-        ApplyReport report = ApplyCommand.send(invocation, client, plan, true);
+        ApplyReport report = ApplyCommand.send(
+                invocation, client, plan, true, ApplyCommand.changesOnlyChecks(invocation, client, plan));
         Result result = RolloutResult.of(report, true, plan.connectors(), WaitOptions.watch(invocation, client));
         return invocation.has("exit-code") && report.differs() && !report.failed()
                 ? new Result(result.json(), result.lines(), STATUS_DIFFERENT)

@@ -16,6 +16,7 @@ import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.Collection;
 import java.util.List;
@@ -74,8 +75,11 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
                 .sorted()
                 .toList();
         var call = new OperationCall(invocation, new OperationClient(client));
-        OperationReport cleared = call.report(
-                new OperationRequest(OperationRequest.Action.CLEAR, name, inputs, rollout.outputs(), dryRun));
+        var clearing = new OperationRequest(OperationRequest.Action.CLEAR, name, inputs, rollout.outputs(), dryRun);
+        boolean isOfChecks = declared.stream()
+                .anyMatch(part -> part.name().equals(name)
+                        && !ChecksQuery.namesIn(part.config()).isEmpty());
+        OperationReport cleared = isOfChecks ? call.agreed(clearing) : call.report(clearing);
         if (dryRun) {
             return RolloutResult.of(planned, true, declared, watch, cleared);
         }

@@ -1,0 +1,59 @@
+package dev.millrace.pipeline.report;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.deadletter.LetterWatch;
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.DueRepairs;
+import dev.millrace.pipeline.verdict.CheckResults;
+import dev.millrace.pipeline.verdict.TableVerdict;
+import dev.millrace.pipeline.verdict.Verdicts;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The verdicts at the end of a run.
+ *
+ * @param failedChecks a line for each, with its first rows
+ */
+public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks) {
+    /** For a run that has processed all its input. Waits for the brokers. */
+    public static LastVerdicts atEnd(ConnectWorker worker, Map<String, Map<String, String>> parts, boolean hasLetters) {
+        Map<String, List<Problem>> findings = new HashMap<>();
+        parts.forEach((name, config) -> {
+            List<Problem> found = new ArrayList<>(CheckResults.read(worker, config));
+            found.addAll(DueRepairs.of(worker.worker().storage().activities(), name));
+            if (hasLetters && !DeadLetterSettings.topicOf(config).isEmpty()) {
+                found.addAll(LetterWatch.count(worker, name));
+            }
+            findings.put(name, found);
+        });
+        return of(worker.worker(), findings, findings.values().stream().flatMap(List::stream));
+    }
+
+    /** For a run that is stopped. Its brokers may be gone, so the last known findings count. */
+    public static LastVerdicts atStop(RunningWorker worker, Set<String> parts) {
+        return of(worker, Map.of(), findings(worker, parts).stream());
+    }
+
+    /** Returns the failed checks and pending letters of a run without an end. */
+    public static List<Problem> findings(RunningWorker worker, Set<String> parts) {
+        return parts.stream()
+                .flatMap(part -> worker.storage().activities().findings(part).stream())
+                .toList();
+    }
+
+    private static LastVerdicts of(RunningWorker worker, Map<String, List<Problem>> atEnd, Stream<Problem> found) {
+        return new LastVerdicts(
+                Verdicts.tablesOf(worker, worker.localDeployment(), atEnd, System.currentTimeMillis()),
+                found.filter(problem -> problem.code() == Code.FAILED_CHECK)
+                        .map(Problem::toString)
+                        .toList());
+    }
+}

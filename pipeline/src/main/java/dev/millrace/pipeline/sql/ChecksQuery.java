@@ -1,0 +1,85 @@
+package dev.millrace.pipeline.sql;
+
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Query;
+import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Combines a pipeline's checks into one query. For each check, its result has a row with the number of the check's rows, and the first of those
+ * rows as text. So the result stays small, however many rows fail.
+ */
+public final class ChecksQuery {
+    /** The job's setting with the names of its checks. */
+    public static final String NAMES = "checks";
+
+    private static final List<String> COLUMNS = List.of("name", "failures", "example");
+    private static final int EXAMPLES_MAX = 5;
+    private static final String EXAMPLE_CHARS_MAX = "300";
+
+    private ChecksQuery() {}
+
+    /** Returns the checks that a connector computes; none unless it is the job of a pipeline's checks. */
+    public static List<String> namesIn(Map<String, String> config) {
+        return config.containsKey(SqlJob.TEXT_SETTING)
+                ? ConnectorDefinition.list(config.get(AbstractJobConnector.SETTINGS_PREFIX + NAMES))
+                : List.of();
+    }
+
+    public static Query of(String topic, List<Query> checks) {
+        return new Query(
+                topic,
+                1,
+                new Node.Union(checks.stream()
+                        .flatMap(check -> Stream.of(count(check), examples(check)))
+                        .toList()));
+    }
+
+    private static Node count(Query check) {
+        var failures = new Column("failures", SqlType.of(ValueType.INT64));
+        var count = new Aggregate(
+                check.root(),
+                List.of(),
+                List.of(new Aggregate.Call(Aggregate.Kind.COUNT, null, false, null, failures)));
+        return new Node.Project(
+                count, List.of(text(check.name()), new Expression.Reference(0, failures.type()), text(null)), COLUMNS);
+    }
+
+    private static Node examples(Query check) {
+        Expression noCount = new Expression.Literal(null, SqlType.of(ValueType.INT64));
+        var all = new Node.Project(
+                check.root(),
+                List.of(text(check.name()), noCount, rowText(check.root().columns())),
+                COLUMNS);
+        var byText = new Rank.Order(COLUMNS.indexOf("example"), false, false);
+        return new Rank(all, List.of(), List.of(byText), Rank.Kind.ROW_NUMBER, 1, EXAMPLES_MAX, null);
+    }
+
+    /** Returns the expression of a text such as {@code id=7, count=-1}. */
+    private static Expression rowText(List<Column> columns) {
+        List<Expression> pieces = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            Column column = columns.get(i);
+            Expression value = Functions.cast(new Expression.Reference(i, column.type()), SqlType.of(ValueType.STRING));
+            pieces.add(text((i == 0 ? "" : ", ") + column.name() + "="));
+            pieces.add(Functions.call("coalesce", List.of(value, text("null"))));
+        }
+        return Functions.call("left", List.of(Functions.call("concat", pieces), Functions.number(EXAMPLE_CHARS_MAX)));
+    }
+
+    private static Expression text(@Nullable String value) {
+        return new Expression.Literal(value, SqlType.of(ValueType.STRING));
+    }
+}
