@@ -74,6 +74,15 @@ final class PostgresSource implements SourceServer {
                 .collect(Collectors.joining(",", "jdbc:postgresql://", "/postgres?user=postgres"));
     }
 
+    void stop() throws IOException {
+        run("pg_ctl stop -m fast", running.remove());
+    }
+
+    void startAgain() throws IOException {
+        start(ports.get(0));
+        running.add(ports.get(0));
+    }
+
     @Override
     public void restart(boolean crash) throws IOException {
         run("pg_ctl stop -m " + (crash ? "immediate" : "fast"), running.getFirst());

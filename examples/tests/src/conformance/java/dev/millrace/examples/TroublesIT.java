@@ -1,191 +1,378 @@
 package dev.millrace.examples;
 
+import static dev.millrace.examples.TroubledPipeline.Server.NONE;
+import static dev.millrace.examples.TroubledPipeline.Server.SOURCE;
+import static dev.millrace.examples.TroubledPipeline.Server.TARGET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.millrace.examples.TroubledPipeline.Server;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gives each of several tolerant pipelines one trouble. All ways of asking must name its table and cause, and clear after its remedy. */
+/**
+ * Gives each of several pipelines one trouble. All ways of asking must name its table and cause, and clear after its remedy. It prints the
+ * time until the web hook has each, which is the slowest way. In texts, {@code @} stands for the pipeline's name.
+ */
 @Tag("long")
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class TroublesIT {
-    /**
-     * @param name of its pipeline, which is also the first part of all its names
-     * @param end the database in which the statements run
-     * @param part in which the cause lies
-     */
+    /** @param keys further ones of its pipeline, or if indented of its sink */
     record Trouble(
             String name,
-            String end,
-            String harm,
-            String remedy,
-            String verdict,
-            String part,
-            String code,
-            String words) {
-        String view() {
-            return name + "_sales";
-        }
-    }
+            Server server,
+            String keys,
+            ThrowingConsumer<TroubledPipeline> harm,
+            ThrowingConsumer<TroubledPipeline> remedy,
+            Sign sign) {}
 
-    private static final List<Trouble> TROUBLES = List.of(
+    /**
+     * @param part in which the cause lies
+     * @param isAlone whether the other table stays current
+     */
+    record Sign(String table, String verdict, String part, String code, String words, boolean isAlone) {}
+
+    private static final String TOLERANT = "errors: {tolerance: all}";
+    private static final String CAP =
+            "CREATE TRIGGER cap BEFORE UPDATE ON @_sales BEGIN SELECT raise(ABORT, 'too much'); END";
+    private static final String DIVISION_BY_ZERO = "UPDATE orders SET parts = 0 WHERE id = 1";
+
+    private static final List<Trouble> SILENT = List.of(
             new Trouble(
                     "columns",
-                    "shop",
-                    "ALTER TABLE orders RENAME country TO land",
-                    "ALTER TABLE orders RENAME land TO country",
-                    "stopped",
-                    "columns-sales",
-                    "TABLE_MISMATCH",
-                    "columns_shop.orders has lost the columns [country]"),
+                    NONE,
+                    TOLERANT,
+                    p -> p.inSource("ALTER TABLE orders RENAME country TO land"),
+                    p -> p.inSource("ALTER TABLE orders RENAME land TO country"),
+                    new Sign(
+                            "@_sales",
+                            "stopped",
+                            "@-sales",
+                            "TABLE_MISMATCH",
+                            "@_shop.orders has lost the columns [country]",
+                            true)),
             new Trouble(
                     "table",
-                    "shop",
-                    "ALTER TABLE orders RENAME TO bookings",
-                    "ALTER TABLE bookings RENAME TO orders",
-                    "stopped",
-                    "table-sales",
-                    "MISSING_TABLE",
-                    "reads table table_shop.orders, which its source has dropped or renamed"),
+                    NONE,
+                    TOLERANT,
+                    p -> p.inSource("ALTER TABLE orders RENAME TO bookings"),
+                    p -> p.inSource("ALTER TABLE bookings RENAME TO orders"),
+                    new Sign(
+                            "@_sales",
+                            "stopped",
+                            "@-sales",
+                            "MISSING_TABLE",
+                            "reads table @_shop.orders, which its source has dropped or renamed",
+                            true)),
             new Trouble(
                     "letter",
-                    "report",
-                    "CREATE TRIGGER cap BEFORE UPDATE ON letter_sales BEGIN SELECT raise(ABORT, 'too much'); END",
-                    "DROP TRIGGER cap",
-                    "incomplete",
-                    "letter-report",
-                    "DEAD_LETTERS",
-                    "1 row of letter_sales is set aside"));
+                    NONE,
+                    TOLERANT,
+                    p -> p.inTarget(CAP).sell(),
+                    p -> p.inTarget("DROP TRIGGER cap").millrace("dlq replay @-report", 0),
+                    new Sign(
+                            "@_sales",
+                            "incomplete",
+                            "@-report",
+                            "DEAD_LETTERS",
+                            "1 row of @_sales is set aside",
+                            true)),
+            new Trouble(
+                    "negative",
+                    NONE,
+                    "checks: {refund: 'SELECT id, amount FROM orders WHERE amount < 0'}",
+                    p -> p.inSource("UPDATE orders SET amount = -7 WHERE id = 1"),
+                    TroubledPipeline::sell,
+                    new Sign(
+                            "check refund",
+                            "failing",
+                            "@-checks",
+                            "FAILED_CHECK",
+                            "check refund has 1 row: (id=1, amount=-7)",
+                            true)));
 
-    private static final String PIPELINE = """
-            name: %1$s
-            sources:
-              %1$s_shop: {url: "jdbc:sqlite:%1$s-shop.db", mirror: true, follow: true, every: 1s}
-            jobs:
-              sales: {sql: "CREATE VIEW %1$s_sales AS SELECT country, sum(amount) AS total FROM %1$s_shop.orders GROUP BY country"}
-            sinks:
-              report: {url: "jdbc:sqlite:%1$s-report.db", from: [%1$s_sales, %1$s_shop.notes]}
-            errors: {tolerance: all}
-            notify: {url: "http://127.0.0.1:%2$d/"}
-            """;
+    private static final List<Trouble> OF_ROWS = List.of(
+            new Trouble(
+                    "refused",
+                    NONE,
+                    "",
+                    p -> p.inTarget(CAP).sell(),
+                    p -> p.inTarget("DROP TRIGGER cap"),
+                    new Sign("@_sales", "stopped", "@-report", "BAD_ROW", "too much", false)),
+            new Trouble(
+                    "failed",
+                    NONE,
+                    "",
+                    p -> p.inSource(DIVISION_BY_ZERO),
+                    TroubledPipeline::sell,
+                    new Sign("@_sales", "stopped", "@-sales", "BAD_ROW", "division by zero", true)),
+            new Trouble(
+                    "skipped",
+                    NONE,
+                    TOLERANT,
+                    p -> p.inSource(DIVISION_BY_ZERO),
+                    p -> p.sell().millrace("dlq discard @-sales --yes", 0),
+                    new Sign("@_sales", "incomplete", "@-sales", "DEAD_LETTERS", "set aside", true)),
+            new Trouble(
+                    "edited",
+                    NONE,
+                    "",
+                    p -> p.inTarget("DELETE FROM @_sales WHERE country = 'NO'").millrace("verify @", 1),
+                    p -> p.millrace("verify @ --repair --yes", 0),
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "verify @-report --repair", true)),
+            new Trouble(
+                    "forgotten",
+                    NONE,
+                    "stale: 20s",
+                    p -> {
+                        p.millrace("pause @-sales", 0);
+                        p.sell();
+                    },
+                    p -> p.millrace("resume @-sales", 0),
+                    new Sign("@_sales", "stopped", "@-sales", "STALE", "is paused, so the rows are older", true)));
+
+    private static final List<Trouble> OF_ENDS = List.of(
+            new Trouble(
+                    "nosource",
+                    SOURCE,
+                    TOLERANT,
+                    p -> p.postgres.stop(),
+                    p -> p.postgres.startAgain(),
+                    new Sign("@_sales", "stopped", "@-@_shop", "UNREACHABLE", "refused", false)),
+            new Trouble(
+                    "notarget",
+                    TARGET,
+                    TOLERANT,
+                    p -> p.postgres.stop(),
+                    p -> p.postgres.startAgain(),
+                    new Sign("@_sales", "stopped", "@-report", "UNREACHABLE", "refused", false)),
+            new Trouble(
+                    "dropped",
+                    SOURCE,
+                    TOLERANT,
+                    p -> p.inSource("ALTER TABLE orders DROP country"),
+                    p -> p.inSource("ALTER TABLE orders ADD country TEXT DEFAULT 'DE'"),
+                    new Sign(
+                            "@_sales", "stopped", "@-sales", "TABLE_MISMATCH", "has lost the columns [country]", true)),
+            new Trouble(
+                    "nonotes",
+                    NONE,
+                    TOLERANT,
+                    p -> p.inSource("DROP TABLE notes"),
+                    p -> p.inSource("CREATE TABLE notes (id INTEGER PRIMARY KEY)"),
+                    new Sign(
+                            "@_shop.notes",
+                            "stopped",
+                            "@-@_shop",
+                            "MISSING_TABLE",
+                            "finds no table for @_shop.notes",
+                            false)),
+            new Trouble(
+                    "nosales",
+                    TARGET,
+                    TOLERANT,
+                    p -> p.inTarget("DROP TABLE @_sales").sell(),
+                    p -> p.millrace("verify @ --repair --yes", 0),
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was dropped", true)));
 
     private final String worker = "http://127.0.0.1:" + FreePorts.next();
-    private final List<String> posts = new CopyOnWriteArrayList<>();
+    private final Map<String, Instant> posts = new ConcurrentHashMap<>();
+    private final List<TroubledPipeline> pipelines = new ArrayList<>();
     private HttpServer hook;
     private Terminal terminal;
+    private Command server;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     @BeforeEach
     void start() throws IOException {
         hook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         hook.createContext("/", exchange -> {
-            posts.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            posts.put(new String(exchange.getRequestBody().readAllBytes(), UTF_8), Instant.now());
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
         hook.start();
         terminal = new Terminal(folder);
         terminal.export("MILLRACE_URL", worker);
-        terminal.start(
+        startServer();
+    }
+
+    private void startServer() throws IOException {
+        server = terminal.start(
                 "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners=" + worker);
-        await().ignoreExceptions().until(() -> get("/connectors").equals("[]"));
+        await().ignoreExceptions().until(() -> get("/connectors").startsWith("["));
     }
 
     @AfterEach
     void stop() throws IOException {
         hook.stop(0);
+        server.close();
+        for (TroubledPipeline pipeline : pipelines) {
+            pipeline.close();
+        }
         terminal.close();
     }
 
     @Test
-    void all_ways_of_asking_agree() throws IOException {
-        for (Trouble trouble : TROUBLES) {
-            deploy(trouble);
+    void troubles_in_which_no_end_fails() throws IOException {
+        check(SILENT);
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void troubles_of_rows() throws IOException {
+        check(OF_ROWS);
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void troubles_of_ends() throws IOException {
+        check(OF_ENDS);
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_restored_server() throws IOException {
+        check(List.of(new Trouble(
+                "restored",
+                SOURCE,
+                "    config: {delete.former.rows: false}",
+                this::restoreWithoutDeletedRow,
+                p -> p.millrace("verify @ --repair --yes", 0),
+                new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "restored server", false))));
+    }
+
+    private void restoreWithoutDeletedRow(TroubledPipeline pipeline) throws IOException {
+        server.stop();
+        terminal.run("cp -a data backup");
+        startServer();
+        pipeline.inSource("INSERT INTO orders VALUES (3, 'SE', 5, 1)");
+        awaitCurrent(pipeline, 35);
+        server.stop();
+        pipeline.inSource("DELETE FROM orders WHERE id = 3");
+        terminal.run("mv data lost");
+        terminal.run("mv backup data");
+        startServer();
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_lost_slot_is_named_and_mends_itself() throws IOException {
+        TroubledPipeline pipeline = deploy("slot", SOURCE, "");
+        awaitCurrent(pipeline, 30);
+
+        server.stop();
+        pipeline.sell().inSource("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots");
+        startServer();
+
+        awaitCurrent(pipeline, 100);
+        assertThat(pipeline.millrace("get --exit-code", 0)).contains("All tables are read again");
+    }
+
+    private void check(List<Trouble> troubles) throws IOException {
+        Map<Trouble, TroubledPipeline> deployed = new LinkedHashMap<>();
+        for (Trouble trouble : troubles) {
+            deployed.put(trouble, deploy(trouble.name, trouble.server, trouble.keys));
         }
-        TROUBLES.forEach(trouble -> awaitCurrent(trouble, 30));
+        pipelines.forEach(pipeline -> awaitCurrent(pipeline, 30));
         assertThat(posts).isEmpty();
 
-        for (Trouble trouble : TROUBLES) {
-            execute(trouble, trouble.end, trouble.harm);
-        }
-        Trouble letter = TROUBLES.get(2);
-        execute(letter, "shop", "UPDATE orders SET amount = 80 WHERE id = 1");
-        for (Trouble trouble : TROUBLES) {
-            assertShown(trouble);
+        Map<Trouble, Instant> harmed = new HashMap<>();
+        deployed.forEach((trouble, pipeline) -> {
+            trouble.harm.accept(pipeline);
+            harmed.put(trouble, Instant.now());
+        });
+        deployed.forEach((trouble, pipeline) -> awaitAlarms(trouble.sign, pipeline, harmed.get(trouble)));
+        for (Trouble trouble : troubles) {
+            assertCommandsShow(trouble.sign, deployed.get(trouble));
         }
 
-        for (Trouble trouble : TROUBLES) {
-            execute(trouble, trouble.end, trouble.remedy);
-            execute(trouble, "shop", "UPDATE orders SET amount = 80 WHERE id = 1");
-        }
-        terminal.run("bin/millrace dlq replay letter-report");
-        TROUBLES.forEach(trouble -> awaitCurrent(trouble, 100));
+        deployed.forEach((trouble, pipeline) -> {
+            trouble.remedy.accept(pipeline);
+            pipeline.sell();
+        });
+        pipelines.forEach(pipeline -> awaitCurrent(pipeline, 100));
         assertThat(terminal.run("bin/millrace get --exit-code")).doesNotContain("stopped", "incomplete");
     }
 
-    private void deploy(Trouble trouble) throws IOException {
-        execute(trouble, "shop", "CREATE TABLE orders (id INTEGER PRIMARY KEY, country TEXT, amount INTEGER)");
-        execute(trouble, "shop", "INSERT INTO orders VALUES (1, 'DE', 10), (2, 'NO', 20)");
-        execute(trouble, "shop", "CREATE TABLE notes (id INTEGER PRIMARY KEY)");
-        Files.writeString(
-                folder.resolve(trouble.name + ".yaml"),
-                PIPELINE.formatted(trouble.name, hook.getAddress().getPort()));
-        terminal.run("bin/millrace apply " + trouble.name + ".yaml");
+    private TroubledPipeline deploy(String name, Server end, String keys) throws IOException {
+        var pipeline = new TroubledPipeline(terminal, name, end);
+        pipelines.add(pipeline);
+        pipeline.deploy(
+                keys + "\nnotify: {url: 'http://127.0.0.1:" + hook.getAddress().getPort() + "/'}");
+        return pipeline;
     }
 
-    private void awaitCurrent(Trouble trouble, int total) {
-        await().ignoreExceptions().untilAsserted(() -> {
-            assertThat(Sql.rows(url(trouble, "report"), "SELECT sum(total) AS total FROM " + trouble.view()))
-                    .singleElement()
-                    .matches(row -> ((Number) row.get("total")).intValue() == total);
-            assertThat(series(trouble)).hasSize(2).allMatch(line -> line.contains("current") && line.endsWith(" 0"));
-        });
+    private void awaitCurrent(TroubledPipeline pipeline, int total) {
+        await(pipeline.name)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    assertThat(pipeline.total()).isEqualTo(total);
+                    assertThat(series(pipeline))
+                            .allMatch(line -> line.contains("current") && line.endsWith(" 0"))
+                            .filteredOn(line -> line.contains("-report"))
+                            .hasSize(2);
+                });
     }
 
-    private void assertShown(Trouble trouble) throws IOException {
-        String labels = "table=\"%s\",verdict=\"%s\",cause=\"%s\",code=\"%s\"} 1"
-                .formatted(trouble.view(), trouble.verdict, trouble.part, trouble.code);
-        await().untilAsserted(() -> assertThat(series(trouble)).anyMatch(line -> line.endsWith(labels)));
-        assertThat(terminal.start("bin/millrace get --exit-code " + trouble.name)
-                        .output(3))
-                .contains(trouble.view() + " is " + trouble.verdict, trouble.words);
-        assertThat(terminal.run("bin/millrace describe " + trouble.name))
-                .containsPattern(trouble.view() + " +" + trouble.name + "-report +" + trouble.verdict)
-                .containsPattern("shop.notes +" + trouble.name + "-report +current");
-        assertThat(terminal.start("bin/millrace verify " + trouble.name).output(1))
-                .containsPattern("is not verified|has \\d+ difference");
-        await().untilAsserted(() -> assertThat(String.join("\n", posts))
-                .contains("`%s` is %s, `%s`".formatted(trouble.view(), trouble.verdict, trouble.code)));
+    private void awaitAlarms(Sign sign, TroubledPipeline pipeline, Instant harmed) {
+        String labels = pipeline.named("table=\"%s\",verdict=\"%s\",cause=\"%s\",code=\"%s\"} 1"
+                .formatted(sign.table, sign.verdict, sign.part, sign.code));
+        await().pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(series(pipeline)).anyMatch(line -> line.endsWith(labels)));
+        Predicate<String> names = Pattern.compile(pipeline.named(
+                        "`%s` (is|and 1 more table are) %s, `%s`".formatted(sign.table, sign.verdict, sign.code)))
+                .asPredicate();
+        await(pipeline.name).untilAsserted(() -> assertThat(posts.keySet()).anyMatch(names));
+        Instant posted =
+                posts.get(posts.keySet().stream().filter(names).findFirst().orElseThrow());
+        System.out.println(pipeline.name + ": posted after "
+                + Duration.between(harmed, posted).toSeconds() + " s");
     }
 
-    private List<String> series(Trouble trouble) throws IOException {
-        Stream<String> lines = get("/metrics").lines();
-        return lines.filter(line -> line.startsWith("millrace_table_trouble{pipeline=\"" + trouble.name + "\""))
+    private void assertCommandsShow(Sign sign, TroubledPipeline pipeline) throws IOException {
+        assertThat(pipeline.millrace("get --exit-code @", 3))
+                .containsPattern(pipeline.named(sign.table + "( is|, @_shop.notes are) " + sign.verdict))
+                .contains(pipeline.named(sign.words));
+        assertThat(pipeline.millrace("describe @", 0))
+                .containsPattern(pipeline.named(sign.table + " +@-(report|checks) +" + sign.verdict))
+                .containsPattern(pipeline.named("shop.notes +@-report +" + (sign.isAlone ? "current" : sign.verdict)));
+        assertThat(pipeline.millrace("verify @", 1)).containsPattern("is not verified|has \\d+ difference");
+    }
+
+    private List<String> series(TroubledPipeline pipeline) throws IOException {
+        return get("/metrics")
+                .lines()
+                .filter(line -> line.startsWith(pipeline.named("millrace_table_trouble{pipeline=\"@\"")))
                 .toList();
-    }
-
-    private String url(Trouble trouble, String end) {
-        return "jdbc:sqlite:" + folder.resolve(trouble.name + "-" + end + ".db") + "?busy_timeout=30000";
-    }
-
-    private void execute(Trouble trouble, String end, String statement) {
-        Sql.on(url(trouble, end)).useHandle(handle -> handle.execute(statement));
     }
 
     private String get(String path) throws IOException {
