@@ -173,11 +173,14 @@ class PipelinesTest extends BrowserCase {
     void shows_a_table_as_incomplete_while_its_job_has_a_dead_letter() throws Exception {
         browser.open(PAGE);
         browser.awaitTextIn("table[aria-label=Tables]", "graph-tally", "Current");
+        browser.awaitTextIn(".page-header .good", "Current");
+        assertThat(browser.texts("main h2")).startsWith("Tables");
 
         server.send("graph-votes", "no vote");
 
         browser.awaitTextIn("table[aria-label=Tables]", "Incomplete", "1 row of graph-votes is set aside");
         browser.awaitText("graph-tally is incomplete");
+        browser.awaitGone("main .good");
         server.millrace("dlq", "discard", "graph-copy", "--yes", "--url", server.url());
         browser.awaitTextIn("table[aria-label=Tables]", "Current");
     }

@@ -2,10 +2,10 @@ import { html } from '../lib/preact.js';
 
 /** @typedef {'neutral' | 'info' | 'good' | 'warn' | 'bad'} Tone */
 
-/** @type {[Tone, RegExp][]} */
+/** @type {[Tone, RegExp][]} A part that runs may still write wrong tables, so its states are not green. */
 const TONES = [
-  ['good', /^(running|stable|healthy|online|in sync|following|compared)$/],
-  ['info', /^(finished|done|completed|leader|starting|waiting|restoring|live|loading|reading again)$/],
+  ['good', /^(stable|healthy|online|in sync)$/],
+  ['info', /^(running|following|compared|finished|done|completed|leader|starting|waiting|restoring|live|loading|reading again)$/],
   ['warn', /rebalanc|^(restarting|retrying|stalled|unassigned|assigning|reconciling|degraded|under replicated)$/],
   ['bad', /^(failed|error|dead|offline|unhealthy|fenced)$/],
 ];

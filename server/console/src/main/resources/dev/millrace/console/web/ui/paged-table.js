@@ -12,7 +12,7 @@ import { Table } from './table.js';
 
 /**
  * @template R
- * @typedef {import('./table.js').TableProps<R> & {sort?: string, prefix?: string, toolbar?: Children}} ListProps sort is
+ * @typedef {import('./table.js').TableProps<R> & {sort?: string, prefix?: string, pageRows?: number, toolbar?: Children}} ListProps sort is
  *     the default order; prefix separates the address's keys of two lists on a page; toolbar stands beside the search
  */
 
@@ -23,15 +23,16 @@ const SEARCHED_ROWS_MIN = 10;
 
 /**
  * Keeps the search, the order and the page in the address.
- * @param {{sort?: string, prefix?: string}} props
+ * @param {{sort?: string, prefix?: string, pageRows?: number}} props
  */
-function useListState({ sort, prefix = '' }) {
+function useListState({ sort, prefix = '', pageRows = PAGE_ROWS }) {
   const query = useQuery();
   const page = Number(query[`${prefix}page`]);
   return {
     search: query[`${prefix}q`] ?? '',
     sort: query[`${prefix}sort`] ?? sort,
-    offset: Number.isInteger(page) && page > 1 && page < 1e7 ? (page - 1) * PAGE_ROWS : 0,
+    offset: Number.isInteger(page) && page > 1 && page < 1e7 ? (page - 1) * pageRows : 0,
+    pageRows,
     /** @type {(key: 'q' | 'sort' | 'page', value: unknown) => void} */
     set: (key, value) => setQuery({ [`${prefix}page`]: null, [prefix + key]: value }),
   };
@@ -51,8 +52,8 @@ function Toolbar({ state, label, searchable = true, toolbar, children }) {
 
 /** @param {{state: ListState, total: number, items: unknown[], table: ListProps<any>}} props */
 function Rows({ state, total, items, table }) {
-  const { offset, search } = state;
-  const page = offset / PAGE_ROWS + 1;
+  const { offset, pageRows, search } = state;
+  const page = offset / pageRows + 1;
   /** @param {number} to */
   const turn = to => () => state.set('page', to > 1 ? to : null);
   const empty = total > 0 ? html`<${Empty} title="The list ends before this page"><${Button} onClick=${turn(1)}>First page<//><//>`
@@ -60,11 +61,11 @@ function Rows({ state, total, items, table }) {
       : table.empty ?? html`<${Empty} title="No ${table.label.toLowerCase()}" />`;
   return html`
     <${Table} ...${table} rows=${items} empty=${empty} sort=${state.sort} onSort=${(/** @type {string} */ sort) => state.set('sort', sort)} />
-    ${total > PAGE_ROWS && items.length > 0 && html`
+    ${total > pageRows && items.length > 0 && html`
       <nav class="row pager" aria-label="Pages">
         <span class="muted">${format.number(offset + 1)}–${format.number(offset + items.length)} of ${format.number(total)}</span>
         <${Button} icon="left" label="Previous page" disabled=${page === 1} onClick=${turn(page - 1)} />
-        <${Button} icon="right" label="Next page" disabled=${offset + PAGE_ROWS >= total} onClick=${turn(page + 1)} />
+        <${Button} icon="right" label="Next page" disabled=${offset + pageRows >= total} onClick=${turn(page + 1)} />
       </nav>`}`;
 }
 
@@ -76,7 +77,7 @@ function Rows({ state, total, items, table }) {
  */
 export function PagedTable({ route, query, intervalMs, summary, note, ...table }) {
   const state = useListState(table);
-  const poll = useApi(route, { ...query, q: state.search, sort: state.sort, offset: state.offset, limit: PAGE_ROWS },
+  const poll = useApi(route, { ...query, q: state.search, sort: state.sort, offset: state.offset, limit: state.pageRows },
     { intervalMs, keep: true, awaitsContent: true });
   return html`
     ${poll.data !== undefined && summary?.(poll.data)}
@@ -112,6 +113,6 @@ export function LocalTable({ rows, searchable = rows.length >= SEARCHED_ROWS_MIN
   return html`
     <div class="list">
       <${Toolbar} state=${state} label=${table.label} searchable=${searchable || search !== ''} toolbar=${table.toolbar} />
-      <${Rows} state=${state} total=${found.length} items=${found.slice(state.offset, state.offset + PAGE_ROWS)} table=${table} />
+      <${Rows} state=${state} total=${found.length} items=${found.slice(state.offset, state.offset + state.pageRows)} table=${table} />
     </div>`;
 }

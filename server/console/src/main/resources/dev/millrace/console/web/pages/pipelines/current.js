@@ -11,7 +11,8 @@ import { format, html, Loaded, Loading, Notice } from '../../ui/index.js';
 export function Current({ poll, staleMs = 10_000, children }) {
   /** @param {{value: T, ageMs: number} | null} answer */
   const draw = answer => answer === null ? html`<${Loading} />` : [
-    answer.ageMs > staleMs ? html`<${Notice} tone="warn">This is ${format.duration(answer.ageMs)} old. The server is waiting for newer figures.<//>` : null,
+    answer.ageMs > staleMs ? html`
+      <div class="outdated"><${Notice} tone="warn">This is ${format.duration(answer.ageMs)} old. The server is waiting for newer figures.<//></div>` : null,
     children(answer.value),
   ];
   return html`<${Loaded} poll=${poll}>${draw}<//>`;

@@ -34,9 +34,10 @@ import { format, href } from '../../ui/index.js';
  * @typedef {object} TableVerdict
  * @property {string} part its sink
  * @property {string | null} table null for a part that feeds no table
- * @property {'stopped' | 'incomplete' | 'loading' | 'behind' | 'current'} verdict
+ * @property {'stopped' | 'incomplete' | 'failing' | 'loading' | 'behind' | 'current'} verdict
  * @property {boolean} trouble whether it needs attention
  * @property {{part: string, code: string | null, text: string} | null} cause
+ * @property {number | null} rows
  * @property {number | null} as_of the time of the source's state that it shows
  */
 
@@ -68,14 +69,14 @@ import { format, href } from '../../ui/index.js';
 
 /** @type {Record<string, import('../../ui/badge.js').Tone | undefined>} */
 const TONES = {
-  FAILED: 'bad', RETRYING: 'warn', STALLED: 'warn', RESTARTING: 'warn', UNASSIGNED: 'warn', RUNNING: 'good', PAUSED: 'neutral', STOPPED: 'neutral',
+  FAILED: 'bad', RETRYING: 'warn', STALLED: 'warn', RESTARTING: 'warn', UNASSIGNED: 'warn', PAUSED: 'neutral', STOPPED: 'neutral',
 };
 
 /** @param {string} state */
 export const toneOf = state => TONES[state] ?? 'info';
 
 /** @type {Record<TableVerdict['verdict'], import('../../ui/badge.js').Tone>} */
-const VERDICT_TONES = { stopped: 'neutral', incomplete: 'bad', loading: 'info', behind: 'warn', current: 'good' };
+const VERDICT_TONES = { stopped: 'neutral', incomplete: 'bad', failing: 'bad', loading: 'info', behind: 'warn', current: 'good' };
 
 /**
  * Returns the properties of a table's badge.
@@ -84,12 +85,12 @@ const VERDICT_TONES = { stopped: 'neutral', incomplete: 'bad', loading: 'info', 
 export const verdictOf = ({ verdict, trouble }) => ({ state: verdict, tone: trouble ? 'bad' : VERDICT_TONES[verdict] });
 
 /**
- * Returns the properties of a pipeline's badge. It shows the worst part, and while all parts run, the worst table if that is not current.
+ * Returns the properties of a pipeline's badge. It shows the worst table while all parts run or none explains its trouble, else the worst part.
  * A pipeline is paused or stopped only when no part runs.
  * @param {Summary} summary
  */
-export function statusOf({ state, states, worstTable }) {
-  if (state === 'RUNNING' && worstTable && worstTable.verdict !== 'current') return verdictOf(worstTable);
+export function statusOf({ state, states, troubles, worstTable }) {
+  if (worstTable && (state === 'RUNNING' || (worstTable.trouble && troubles.length === 0))) return verdictOf(worstTable);
   return { state: states.RUNNING && toneOf(state) === 'neutral' ? `PARTLY_${state}` : state, tone: toneOf(state) };
 }
 

@@ -16,6 +16,7 @@ await loadStyles(import.meta.resolve('./pipelines.css'));
 
 /** @typedef {import('./model.js').Pipeline} Pipeline */
 /** @typedef {import('./model.js').Summary} Summary */
+/** @typedef {import('./model.js').TableVerdict} TableVerdict */
 
 /** @param {{summary: Summary}} props */
 function Troubles({ summary: { troubles, states } }) {
@@ -38,7 +39,7 @@ function Figures({ summary }) {
     ['Read', format.rate(summary.readPerSecond)],
     ['Written', format.rate(summary.writtenPerSecond)],
     ['Lag', format.compact(summary.lag)],
-    ['Failed records', format.compact(summary.failedRecords)],
+    ['Failed records', html`<span class=${summary.failedRecords > 0 ? 'toned warn' : ''}>${format.compact(summary.failedRecords)}</span>`],
   ];
   return html`
     <span class="pipeline-figures">
@@ -64,17 +65,15 @@ function Pager({ pipeline: { page, pages, parts, members }, search }) {
     </div>`;
 }
 
-/** @param {{pipeline: Pipeline, search: string}} props */
-function Live({ pipeline, search }) {
+/** @param {{pipeline: Pipeline, tables: TableVerdict[], search: string}} props */
+function Live({ pipeline, tables, search }) {
   const { summary, views } = pipeline;
   return html`
-    <${Troubles} summary=${summary} />
-    <${TableTrouble} summary=${summary} />
     ${summary.name !== null && html`<${RunningOperations} name=${summary.name} />`}
+    <${Tables} tables=${tables} />
     ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
     ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}
     <${Panel} pipeline=${pipeline} />
-    <${Tables} name=${summary.name} />
     ${summary.name !== null && html`
       <${LastVerification} name=${summary.name} actions=${html`<${OperationButtons} name=${summary.name} types=${Object.keys(summary.types)} />`} />`}
     ${views.length > 0 && missingRole('administer') ? html`
@@ -83,7 +82,7 @@ function Live({ pipeline, search }) {
 }
 
 /**
- * A pipeline as a live graph, with its tables, its views and its history.
+ * A pipeline with its tables, its live graph, its views and its history.
  * @param {{name?: string | null, alone?: boolean, onDeleted?: () => void}} props without a name,
  *     the connectors that belong to no pipeline; alone if there is no other
  */
@@ -91,20 +90,24 @@ export default function PipelinePage({ name = null, alone, onDeleted = () => nav
   const { q = '', page } = useQuery();
   const poll = useApi('pipelines/graph', { name, q, page: Math.max(0, (Number.parseInt(page ?? '', 10) || 1) - 1) },
     { intervalMs: 1000, keep: true, awaitsContent: true });
+  const tables = useApi('pipelines/tables', { name }, { awaitsContent: true });
   const crumbs = alone ? [] : [{ label: 'Pipelines', href: href([]) }];
   /** @param {Pipeline} pipeline */
   function draw(pipeline) {
     const { summary, local, members } = pipeline;
-    const live = () => html`<${Live} pipeline=${pipeline} search=${q} />`;
+    const live = () => html`
+      <${Current} poll=${tables}>${(/** @type {TableVerdict[]} */ all) => html`<${Live} pipeline=${pipeline} tables=${all} search=${q} />`}<//>`;
     return html`
       <${PageHeader} title=${titleOf(name)} crumbs=${crumbs}
           subtitle=${html`<${Figures} summary=${summary} />`}
           status=${html`<${Status} ...${statusOf(summary)} />`}>
         ${name !== null && html`<${Actions} kind="pipeline" name=${name} parts=${members} ofRun=${local} onDeleted=${onDeleted} />`}
       <//>
+      <${Troubles} summary=${summary} />
+      <${TableTrouble} summary=${summary} />
       ${name === null || local ? live() : html`
         <${Tabs} tabs=${[
-          { id: 'graph', label: 'Graph', render: live },
+          { id: 'overview', label: 'Overview', render: live },
           { id: 'history', label: 'History', render: () => html`<${History} name=${name} kind="pipeline" />` },
         ]} />`}`;
   }

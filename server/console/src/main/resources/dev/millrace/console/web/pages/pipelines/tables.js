@@ -1,18 +1,16 @@
-import { breakable, CodeHelp, format, html, LocalTable, Notice, Section, Status, useApi } from '../../ui/index.js';
+import { breakable, CodeHelp, figure, format, href, html, LocalTable, Notice, Section, Status } from '../../ui/index.js';
 import { tableTrouble, verdictOf } from './model.js';
 
 /** @typedef {import('./model.js').TableVerdict} TableVerdict */
 
 /** @type {import('../../ui/table.js').Column<TableVerdict>[]} */
 const COLUMNS = [
-  { key: 'table', label: 'Table', render: row => breakable(row.table ?? '') },
+  { key: 'table', label: 'Table', sortable: true, class: 'breaks', render: row => breakable(row.table ?? '') },
   { key: 'verdict', label: 'Verdict', render: row => html`<${Status} ...${verdictOf(row)} />` },
-  { key: 'part', label: 'Sink', secondary: true, class: 'muted' },
-  { key: 'as_of', label: 'Shows its source as of', secondary: true, render: row => format.time(row.as_of) },
+  { key: 'part', label: 'Written by', secondary: true, class: 'muted' },
+  figure('rows', 'Rows', format.number),
+  { key: 'as_of', label: 'Shows its source as of', numeric: true, secondary: true, render: row => format.time(row.as_of) },
 ];
-
-/** @param {TableVerdict} table */
-const causeOf = ({ cause, trouble }) => cause && html`<p class=${trouble ? 'toned bad' : 'muted'}>${cause.text}</p>`;
 
 /**
  * Tells of a table that is wrong although its parts run.
@@ -29,15 +27,16 @@ export function TableTrouble({ summary }) {
 
 /**
  * The verdicts on a pipeline's target tables, the worst first.
- * @param {{name: string | null}} props
+ * @param {{tables: TableVerdict[]}} props
  */
-export function Tables({ name }) {
-  /** @type {TableVerdict[]} */
-  const tables = useApi('pipelines/tables', { name }, { keep: true }).data?.value ?? [];
+export function Tables({ tables }) {
+  /** @param {TableVerdict} table */
+  const causeOf = ({ cause, trouble }) => cause && html`
+    <p class=${trouble ? 'toned bad' : 'muted'}>${cause.text} <a href=${href(['connectors', cause.part])}>Details</a></p>`;
   const current = tables.filter(table => table.verdict === 'current').length;
   return tables.length > 0 && html`
     <${Section} title="Tables" hint="${format.number(current)} of ${format.number(tables.length)} current">
-      <${LocalTable} label="Tables" prefix="tables-" columns=${COLUMNS} rows=${tables} details=${causeOf}
+      <${LocalTable} label="Tables" prefix="tables-" pageRows=${10} columns=${COLUMNS} rows=${tables} details=${causeOf}
           rowKey=${(/** @type {TableVerdict} */ row) => `${row.part} ${row.table}`} />
     <//>`;
 }
