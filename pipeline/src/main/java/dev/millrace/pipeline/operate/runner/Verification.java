@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.runner;
 
+import org.jspecify.annotations.Nullable;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.deployment.Notes;
 import dev.millrace.pipeline.Plural;
@@ -20,8 +21,10 @@ import java.util.stream.Stream;
  * @param timeMs its end
  * @param name the pipeline, or the part that was verified
  * @param tables empty for all
+ * @param compared the tables with the most differences; null from an earlier release
+ * @param unlisted the number of further tables
  */
-public record Verification(long timeMs, String name, List<String> tables, boolean succeeded, List<String> summary) {
+public record Verification(long timeMs, String name, List<String> tables, boolean succeeded, List<String> summary, @Nullable List<ComparedTable> compared, int unlisted) {
 
     /** Keeps the record far below the brokers' limit for its size. */
     private static final int LINES_MAX = 100;
@@ -40,6 +43,7 @@ public record Verification(long timeMs, String name, List<String> tables, boolea
             notes(worker).set(pipeline, null);
         } else if ((request.action() == Action.VERIFY || request.action() == Action.REPAIR)
                 && DeployedPipeline.nameOf(worker, pipeline).isPresent()) {
+List<ComparedTable> compared = ComparedTable.in(report.figures());
             notes(worker)
                     .set(
                             pipeline,
@@ -48,7 +52,7 @@ public record Verification(long timeMs, String name, List<String> tables, boolea
                                     request.name(),
                                     request.tables(),
                                     report.succeeded(),
-                                    shortened(report.summary())));
+                                    shortened(report.summary()), compared.stream().limit(LINES_MAX).toList(), Math.max(0, compared.size() - LINES_MAX)));
         }
     }
 

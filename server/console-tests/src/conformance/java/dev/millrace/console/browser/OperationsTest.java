@@ -38,10 +38,11 @@ class OperationsTest extends BrowserCase {
 
         browser.click("Verify");
         confirm("millrace verify operated", "The verification has failed", "<img id=hostile");
+        browser.awaitTextIn(".verification tbody tr:first-child", "customers", "1 different");
         browser.click("Repair");
         confirm("millrace verify operated --repair", "The repair has succeeded");
         browser.click("Close");
-        browser.awaitTextIn(".verification", "Passed");
+        browser.awaitTextIn(".verification", "Passed", "customers\tNone");
         assertThat(shop.column("customers", "name")).containsExactly("Ada");
 
         shop.execute("target.db", "DELETE FROM customers; DELETE FROM operated_picked");

@@ -1,4 +1,4 @@
-import { Button, Code, ErrorNotice, format, html, Notice, path, Status, useApi, useState } from '../../ui/index.js';
+import { breakable, Button, Code, ErrorNotice, figure, format, html, LocalTable, Notice, path, Section, Status, useApi, useState } from '../../ui/index.js';
 import { ACTIONS, CancelButton, OperationDialog } from './dialog.js';
 
 /** @typedef {import('./operation.js').Action} Action */
@@ -10,23 +10,49 @@ const SLOWLY = { intervalMs: 10_000 };
 /** @type {[Action, import('../../ui/icon.js').IconName, string][]} with the type of part that the action needs */
 const BUTTONS = [['verify', 'check', 'sink'], ['reload', 'download', 'source'], ['recompute', 'undo', 'job']];
 
-/** @param {{name: string, actions?: unknown}} props without actions, it offers no repair either */
+/** @typedef {{part: string, table: string, rows: number, missing: number, extra: number, different: number}} Compared */
+/** @typedef {{succeeded: boolean, summary: string[], compared: Compared[] | null, unlisted: number}} Verification */
+
+/** @param {Compared} table */
+const differencesOf = table => /** @type {const} */ (['missing', 'extra', 'different'])
+  .filter(kind => table[kind] > 0).map(kind => `${format.number(table[kind])} ${kind}`).join(', ');
+
+/** @type {import('../../ui/table.js').Column<Compared>[]} */
+const COLUMNS = [
+  { key: 'table', label: 'Table', class: 'breaks', render: row => breakable(row.table) },
+  { key: 'differences', label: 'Differences', render: row => html`<span class=${differencesOf(row) ? 'toned bad' : 'muted'}>${differencesOf(row) || 'None'}</span>` },
+  { key: 'part', label: 'Written by', secondary: true, class: 'muted' },
+  figure('rows', 'Rows', format.number),
+];
+
+/**
+ * The compared tables. The report is open if none of them explains a failure.
+ * @param {Verification} verification
+ */
+function Comparison({ succeeded, summary, compared, unlisted }) {
+  return html`
+    ${Boolean(compared?.length) && html`<${LocalTable} label="Compared tables" prefix="compared-" pageRows=${5} searchable=${false} columns=${COLUMNS} rows=${compared} />`}
+    ${unlisted > 0 && html`<p class="muted small">The list leaves out the ${format.count(unlisted, 'table')} with the fewest differences.</p>`}
+    <details open=${!succeeded && !compared?.some(differencesOf)}><summary>Report and notes</summary><${Code} text=${summary.join('\n')} /></details>`;
+}
+
+/**
+ * A passed verification is not green, since it says nothing about the present.
+ * @param {{name: string, actions?: unknown}} props without actions, it offers no repair either
+ */
 export function LastVerification({ name, actions }) {
   const [open, setOpen] = useState(false);
   const { data, error } = useApi(path`/deploy/operations/verifications/${name}`, {}, SLOWLY);
   const last = data?.verification;
+  const hint = !last ? data && 'Not verified yet' : html`
+    <${Status} state=${last.succeeded ? 'passed' : 'failed'} />${' '}
+    <span title=${format.time(last.timeMs)}>${format.ago(last.timeMs)}</span>, of ${[last.name, ...last.tables].join(', ')}`;
+  const repair = actions && last?.succeeded === false && html`<${Button} icon="edit" needs="administer" onClick=${() => setOpen(true)}>Repair<//>`;
   return html`
-    <div class="stack verification">
-      <div class="row">
-        ${last && html`<${Status} state=${last.succeeded ? 'passed' : 'failed'} tone=${last.succeeded ? 'good' : 'bad'} />`}
-        <span class="muted">
-          ${last ? `Last verification, of ${[last.name, ...last.tables].join(', ')} at ${format.time(last.timeMs)}` : data && 'Not verified yet'}
-        </span>
-        <span class="grow" />
-        ${actions && last?.succeeded === false && html`<${Button} icon="edit" needs="administer" onClick=${() => setOpen(true)}>Repair<//>`}
-        ${actions}
-      </div>
-      ${last ? html`<${Code} text=${last.summary.join('\n')} />` : !data && error && html`<${ErrorNotice} error=${error} />`}
+    <div class="verification">
+      <${Section} title="Last verification" hint=${hint} actions=${html`<div class="row">${repair}${actions}</div>`}>
+        ${last ? html`<${Comparison} ...${last} />` : !data && error && html`<${ErrorNotice} error=${error} />`}
+      <//>
     </div>
     ${open && last && html`<${OperationDialog} action="repair" name=${last.name} onClose=${() => setOpen(false)} />`}`;
 }
