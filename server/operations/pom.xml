@@ -27,6 +27,12 @@
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-rows</artifactId>
     </dependency>
+    <!-- The line diffs of queries and schemas. It has no dependencies. -->
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+      <version>4.12</version>
+    </dependency>
     <!-- A server loads these two as plugins. -->
     <dependency>
       <groupId>dev.millrace</groupId>

@@ -82,6 +82,7 @@ class RightsTest {
             POST /deploy/operations/verify {"name": "NAME"}
             DELETE /deploy/operations/states/{id} {}
             POST /console/api/connectors/offsets {"name": "NAME", "kind": "RESET", "dryRun": true}
+            POST /console/api/connectors/difference {"name": "NAME", "before": "a", "after": "b"}
             POST /console/api/groups/reset {"to": "earliest", "topics": ["payroll"]}
             DELETE /console/api/groups {}
             POST /console/api/layout {"nodes": [], "edges": []}

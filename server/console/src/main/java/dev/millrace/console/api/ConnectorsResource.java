@@ -1,5 +1,8 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.operations.schemas.SchemaDifference;
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
@@ -39,6 +42,8 @@ public final class ConnectorsResource {
 
     /** The numbers of connectors by their health. */
     public record Counts(int all, long running, long failed, long resting) {}
+
+    private static final int LINES_MAX = 20_000;
 
     private final ConsoleContext context;
     private final Previews previews = new Previews();
@@ -93,6 +98,22 @@ public final class ConnectorsResource {
         Map<String, String> config = Parameters.required("config", body);
         config.forEach((name, value) -> Parameters.required("value of " + name, value));
         return previews.of(context.worker(), config, context::hasSecrets);
+    }
+
+    /** Compares two values of a setting, such as a job's SQL, line by line. */
+    @POST
+    @Path("difference")
+    @Needs(HttpRole.LOOK)
+    public List<SchemaDifference.Line> difference(Change.@Nullable Setting body) {
+        Change.Setting setting = Parameters.required("setting", body);
+        return SchemaDifference.lines(lines(setting.before()), lines(setting.after()));
+    }
+
+    private static List<String> lines(@Nullable String text) {
+        if (text != null && text.lines().count() > LINES_MAX) {
+            throw RequestRefusedException.badRequest("The text has over " + LINES_MAX + " lines: millrace history compares it");
+        }
+        return text == null ? List.of() : text.lines().toList();
     }
 
     private static long count(List<ConnectorRow> rows, Predicate<State> states) {

@@ -1,5 +1,8 @@
 package dev.millrace.operations.schemas;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.DeltaType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The difference between two versions of a subject: by field, and by line of their texts. */
 public record SchemaDifference(int from, int to, List<FieldChange> fields, List<Line> lines) {
 
-    /** Bounds the table of the longest common subsequence. Beyond it, the differing part counts as replaced. */
-    private static final long CELLS_MAX = 4_000_000;
+    /** Bounds the time of a comparison. A longer differing part counts as replaced. */
+    private static final int COMPARED_LINES_MAX = 4_000;
 
     /**
      * A field whose {@link SchemaField#signature()} differs.
@@ -68,35 +71,19 @@ public record SchemaDifference(int from, int to, List<FieldChange> fields, List<
     }
 
     private static void addMiddle(List<String> old, List<String> current, List<Line> lines) {
-        int i = 0;
-        int j = 0;
-        if ((long) old.size() * current.size() <= CELLS_MAX) {
-            int[][] common = commonLengths(old, current);
-            while (i < old.size() && j < current.size()) {
-                if (old.get(i).equals(current.get(j))) {
-                    lines.add(new Line(' ', old.get(i++)));
-                    j++;
-                } else if (common[i + 1][j] >= common[i][j + 1]) {
-                    lines.add(new Line('-', old.get(i++)));
-                } else {
-                    lines.add(new Line('+', current.get(j++)));
-                }
+        if (old.size() + current.size() > COMPARED_LINES_MAX) {
+            add('-', old, lines);
+            add('+', current, lines);
+            return;
+        }
+        for (AbstractDelta<String> delta : DiffUtils.diff(old, current, /* includeEqualParts= */ true).getDeltas()) {
+            if (delta.getType() == DeltaType.EQUAL) {
+                add(' ', delta.getSource().getLines(), lines);
+            } else {
+                add('-', delta.getSource().getLines(), lines);
+                add('+', delta.getTarget().getLines(), lines);
             }
         }
-        add('-', old.subList(i, old.size()), lines);
-        add('+', current.subList(j, current.size()), lines);
-    }
-
-    private static int[][] commonLengths(List<String> old, List<String> current) {
-        int[][] common = new int[old.size() + 1][current.size() + 1];
-        for (int i = old.size() - 1; i >= 0; i--) {
-            for (int j = current.size() - 1; j >= 0; j--) {
-                common[i][j] = old.get(i).equals(current.get(j))
-                        ? common[i + 1][j + 1] + 1
-                        : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
-        return common;
     }
 
     private static void add(char mark, List<String> texts, List<Line> lines) {

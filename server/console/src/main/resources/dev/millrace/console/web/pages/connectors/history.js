@@ -1,7 +1,7 @@
 import {
   api, Button, Checkbox, command, Empty, format, html, Loaded, path, Section, usePoll, useState,
 } from '../../ui/index.js';
-import { ChangeView, Diff } from './diff.js';
+import { ChangeView, Diff, isQuery } from './diff.js';
 import { RolloutDialog } from './rollout.js';
 
 /** @typedef {'connector' | 'job' | 'pipeline'} Kind */
@@ -58,7 +58,7 @@ function EntryView({ entry, kind, onRollback }) {
     <${Section} card title="${kind === 'pipeline' ? 'Rollout' : 'Revision'} ${entry.number}" hint=${hint} actions=${button}>
       <${Diff} settings=${entry.settings ?? []} />
       ${entry.changes?.map(change => html`
-        <${ChangeView} change=${change.action === 'CREATE' ? { ...change, settings: [] } : change} />`)}
+        <${ChangeView} change=${change.action === 'CREATE' ? { ...change, settings: change.settings.filter(isQuery) } : change} />`)}
     <//>`;
 }
 

@@ -1,5 +1,5 @@
 import { Badge, html, Loaded, Table, useApi } from '../../ui/index.js';
-import { DiffLines } from '../connectors/diff.js';
+import { DiffLines, toned } from '../connectors/diff.js';
 
 /** @typedef {{path: string, before: string | null, after: string | null}} Change */
 /** @typedef {{mark: string, text: string}} Line */
@@ -9,9 +9,6 @@ function kind({ before, after }) {
   const [tone, word] = !before ? ['good', 'added'] : after ? ['warn', 'changed'] : ['bad', 'removed'];
   return html`<${Badge} tone=${tone}>${word}<//>`;
 }
-
-/** @param {Line} line */
-const toned = ({ mark, text }) => ({ tone: { '+': 'good', '-': 'bad' }[mark], text });
 
 /**
  * The difference between two versions, by field and by line.
