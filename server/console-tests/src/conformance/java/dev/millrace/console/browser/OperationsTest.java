@@ -89,6 +89,31 @@ class OperationsTest extends BrowserCase {
     }
 
     @Test
+    void shows_the_tables_of_each_view_and_the_changed_lines_of_its_file() throws Exception {
+        Shop shop = Shop.create(folder.resolve("viewed"), "viewed", false);
+        Files.writeString(shop.folder().resolve("views.sql"), """
+                CREATE VIEW viewed_items AS SELECT id, item FROM orders;
+                -- A remark
+                CREATE VIEW viewed_names AS SELECT id, name FROM customers;
+                """);
+        shop.edit("pipeline.yaml", "source: Pick.java", "sql: views.sql");
+        server.millrace("apply", shop.folder().toString(), "--settle", "0", "--url", server.url());
+        shop.edit("views.sql", "A remark", HOSTILE);
+        server.millrace("apply", shop.folder().toString(), "--settle", "0", "--url", server.url());
+        browser.until(() -> assertThat(server.get("/console/api/pipelines").body()).contains("viewed"));
+        browser.open("#/pipelines/viewed");
+
+        browser.click("Lineage");
+        browser.until(() -> assertThat(browser.texts(".graph-origins")).containsExactly("from vieweddb.orders", "from vieweddb.customers"));
+
+        browser.click("History");
+        browser.until(() -> assertThat(browser.texts(".section:first-child .diff :is(.bad, .good) > :last-child")).containsExactly("-- A remark", "-- " + HOSTILE));
+        browser.open("#/jobs/viewed-pick?tab=history");
+        browser.awaitText("Revision 1", "CREATE VIEW viewed_items");
+        assertThat(browser.text("main")).doesNotContain("plan");
+    }
+
+    @Test
     void cancels_a_verification_that_waits_for_its_database() throws Exception {
         Shop shop = deploy("locked");
         try (var source = shop.open("source.db");

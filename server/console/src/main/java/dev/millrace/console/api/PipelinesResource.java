@@ -1,5 +1,9 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.plan.PlanImage;
+import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.console.graph.Lineage;
+import java.util.stream.Stream;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
@@ -94,6 +98,17 @@ public final class PipelinesResource {
                 .filter(pipeline -> Objects.equals(pipeline.name(), name))
                 .flatMap(pipeline -> pipeline.tables().stream())
                 .filter(table -> table.table() != null)
+                .toList());
+    }
+
+    @GET
+    @Path("lineage")
+    @Needs(HttpRole.LOOK)
+    public @Nullable Aged<List<Lineage>> lineage(@QueryParam("name") @Nullable String name) {
+        PlanImage image = context.worker().worker().storage().plan().image();
+        return answer(SharedCluster.deadline(), all -> find(all, name).parts().stream()
+                .filter(part -> part.type() == ConnectorType.JOB)
+                .flatMap(job -> Stream.ofNullable(image.connector(job.name())).flatMap(plan -> Lineage.of(job.wiring(), plan.config())))
                 .toList());
     }
 

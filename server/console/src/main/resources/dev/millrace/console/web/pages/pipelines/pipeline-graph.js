@@ -45,8 +45,9 @@ function topicNode(node) {
   const letters = isDeadLetters(node);
   const missing = node.topics.length === 0;
   const amount = `${sizeText(size, format.compact)} ${unitOf(node)}${records === 1 ? '' : 's'}`;
+  const names = node.topics.map(topic => topic.name.slice(label.length - 1)).join(', ');
   const body = html`
-    ${count > 1 && html`<span>${format.count(count, 'topic')}</span>`}
+    ${count > 1 && html`<span title=${names}>${format.count(count, 'topic')}${names && `: ${names}`}</span>`}
     ${missing ? html`<span>Does not exist yet</span>` : html`
       <span class="node-figures">
         ${recordsPerSecond ? html`<strong>${format.rate(recordsPerSecond)}</strong>` : null}

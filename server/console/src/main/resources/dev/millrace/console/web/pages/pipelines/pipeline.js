@@ -1,11 +1,12 @@
 import {
-  Button, CodeHelp, Empty, format, href, html, loadStyles, missingRole, navigate, Notice, PageHeader, SearchBox, setQuery, Status, Tabs,
-  useApi, useQuery,
+  Button, CodeHelp, Empty, format, href, html, loadStyles, missingRole, navigate, Notice, PageHeader, SearchBox, Section, Segmented, setQuery,
+  Status, Tabs, useApi, useQuery,
 } from '../../ui/index.js';
 import { Actions } from '../connectors/actions.js';
 import { History } from '../connectors/history.js';
 import { LastVerification, OperationButtons, RunningOperations } from '../operations/operations.js';
 import { Current } from './current.js';
+import { Lineage } from './lineage.js';
 import { partsOf, statusOf, titleOf, toneOf } from './model.js';
 import { Panel } from './panel.js';
 import { PipelineGraph } from './pipeline-graph.js';
@@ -17,6 +18,8 @@ await loadStyles(import.meta.resolve('./pipelines.css'));
 /** @typedef {import('./model.js').Pipeline} Pipeline */
 /** @typedef {import('./model.js').Summary} Summary */
 /** @typedef {import('./model.js').TableVerdict} TableVerdict */
+
+const GRAPHS = [{ value: 'parts', label: 'Parts' }, { value: 'lineage', label: 'Lineage' }];
 
 /** @param {{summary: Summary}} props */
 function Troubles({ summary: { troubles, states } }) {
@@ -66,13 +69,25 @@ function Pager({ pipeline: { page, pages, parts, members }, search }) {
 }
 
 /** @param {{pipeline: Pipeline, tables: TableVerdict[], search: string}} props */
+function Graphs({ pipeline, tables, search }) {
+  const { name, types } = pipeline.summary;
+  const form = useQuery().graph === 'lineage' && types.job ? 'lineage' : 'parts';
+  const toggle = types.job && html`<${Segmented} label="Graph" options=${GRAPHS} value=${form} onChange=${(/** @type {string} */ graph) => setQuery({ graph })} />`;
+  return html`
+    <${Section} title="Graph" actions=${toggle}>
+      ${form === 'lineage' ? html`<${Lineage} name=${name} tables=${tables} />` : html`
+        ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
+        ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}`}
+    <//>`;
+}
+
+/** @param {{pipeline: Pipeline, tables: TableVerdict[], search: string}} props */
 function Live({ pipeline, tables, search }) {
   const { summary, views } = pipeline;
   return html`
     ${summary.name !== null && html`<${RunningOperations} name=${summary.name} />`}
     <${Tables} tables=${tables} />
-    ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
-    ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}
+    <${Graphs} pipeline=${pipeline} tables=${tables} search=${search} />
     <${Panel} pipeline=${pipeline} />
     ${summary.name !== null && html`
       <${LastVerification} name=${summary.name} actions=${html`<${OperationButtons} name=${summary.name} types=${Object.keys(summary.types)} />`} />`}
