@@ -139,7 +139,8 @@ class RecordsTest extends BrowserCase {
 
         browser.fill("Value", "{\"id\": 9007199254740993, \"price\": 1.5}");
         browser.click("Send");
-        browser.awaitTextIn(ROWS, "1:0", "id: 9007199254740993, price: 1.50");
+        browser.awaitTextIn(ROWS, "1:0", "9007199254740993", "1.50");
+        assertThat(browser.texts(".records th")).containsSubsequence("Key", "id", "price");
 
         browser.clickOn(ROWS);
         browser.click("Edit and send");

@@ -22,6 +22,10 @@ public record ShownRecord(
         boolean cut) {
 
     private static final int PREVIEW_CHARS = 400;
+
+    /** A list shows the fields of a schema as columns, so it needs the last ones too. */
+    private static final int PREVIEW_ROW_CHARS = 4_000;
+
     private static final int PREVIEW_HEADERS = 8;
 
     /** Returns the record as a list carries it. */
@@ -40,10 +44,14 @@ public record ShownRecord(
     }
 
     private static @Nullable Payload preview(@Nullable Payload payload) {
-        return payload == null ? null : payload.cut(PREVIEW_CHARS);
+        return payload == null ? null : payload.cut(previewChars(payload));
     }
 
+    private static int previewChars(Payload payload) {
+ return payload.schemaId() == null && payload.schema() == null ? PREVIEW_CHARS : PREVIEW_ROW_CHARS;
+}
+
     private static boolean isLong(@Nullable Payload payload) {
-        return payload != null && payload.text().length() > PREVIEW_CHARS;
+        return payload != null && payload.text().length() > previewChars(payload);
     }
 }

@@ -34,6 +34,24 @@ function colored(json) {
 }
 
 /**
+ * Returns the JSON of each field of a value with a schema, as far as its preview goes; null for any other value.
+ * @param {Payload} payload
+ */
+export function fieldsOf(payload) {
+  if (!isJson(payload) || payload.format === 'json' || payload.error || !payload.text.startsWith('{')) return null;
+  /** @type {string[][]} */
+  const fields = [[]];
+  let depth = 0;
+  for (const token of payload.text.slice(1).match(PREVIEW_TOKEN) ?? []) {
+    if (depth === 0 && ',}'.includes(token)) fields.push([]);
+    else fields.at(-1)?.push(token);
+    depth += Number('{['.includes(token)) - Number('}]'.includes(token));
+  }
+  fields.at(-1)?.push('…');
+  return new Map(fields.filter(([, colon]) => colon === ':').map(([name, , ...value]) => [String(JSON.parse(name)), value.join('')]));
+}
+
+/**
  * A key or value in one line.
  * @param {{payload: Payload | null, absent: string}} props
  */
