@@ -1,5 +1,6 @@
 package dev.millrace.operations.cluster;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +35,20 @@ public record LogSizes(Map<Integer, Map<String, LogDirDescription>> dirsByBroker
             }
         }
         return null;
+    }
+
+    /** The space on the volume of a log folder. */
+    public record Disk(long usableBytes, long totalBytes) {}
+
+    /** Returns the volume with the least free space of each broker that reports one. */
+    public Map<Integer, Disk> disks() {
+        Map<Integer, Disk> disks = new TreeMap<>();
+        dirsByBroker.forEach((broker, dirs) -> dirs.values().stream()
+                .filter(dir -> dir.usableBytes().isPresent() && dir.totalBytes().isPresent())
+                .map(dir -> new Disk(dir.usableBytes().orElseThrow(), dir.totalBytes().orElseThrow()))
+                .min(Comparator.comparingLong(Disk::usableBytes))
+                .ifPresent(disk -> disks.put(broker, disk)));
+        return disks;
     }
 
     /** Returns the bytes of all replicas of each broker. */

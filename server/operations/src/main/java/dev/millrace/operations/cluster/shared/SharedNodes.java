@@ -28,6 +28,7 @@ public final class SharedNodes {
             ClusterStatus status,
             boolean counted,
             Map<Integer, Long> sizeBytes,
+Map<Integer, LogSizes.Disk> disks,
             List<QuorumReplica> quorum,
             long ageMs) {}
 
@@ -63,7 +64,7 @@ public final class SharedNodes {
             return new Overview(
                     status,
                     described.isPresent(),
-                    sizes.byBroker(),
+                    sizes.byBroker(), sizes.disks(),
                     view.value().quorum(),
                     SharedCluster.nowMs() - atMs);
         });

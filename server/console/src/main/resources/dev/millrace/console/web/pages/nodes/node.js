@@ -1,7 +1,7 @@
 import { Empty, format, href, html, Loaded, NotFound, PageHeader, Section, Tile, Tiles } from '../../ui/index.js';
 import { SettingsTable } from '../cluster/settings.js';
 import { useSnapshot } from '../cluster/shared.js';
-import { nodesOf, NodeState } from './overview.js';
+import { FreeSpace, nodesOf, NodeState } from './overview.js';
 
 /** @param {{id: string}} props */
 function Settings({ id }) {
@@ -25,6 +25,7 @@ export default function Node({ id }) {
           <${Tile} label="Replicas" value=${format.number(node.replicas)} />
           <${Tile} label="Out of sync" value=${format.number(node.outOfSync)} tone=${node.outOfSync ? 'warn' : undefined} />
           <${Tile} label="Size" value=${format.bytes(node.sizeBytes)} />
+          <${Tile} label="Free space" value=${FreeSpace(node)} />
         <//>
         ${node.state === 'up' ? html`<${Settings} id=${id} />`
           : html`<${Empty} icon="warning" title="This node does not answer">Its settings appear when it runs again.<//>`}`;

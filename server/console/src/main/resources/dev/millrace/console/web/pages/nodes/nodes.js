@@ -3,7 +3,7 @@ import {
 } from '../../ui/index.js';
 import { PLACEMENT } from '../cluster/partition-columns.js';
 import { Freshness, link, nodeLink, useSnapshot } from '../cluster/shared.js';
-import { nodesOf, NodeState } from './overview.js';
+import { FreeSpace, nodesOf, NodeState } from './overview.js';
 
 /** @typedef {import('./overview.js').Overview} Overview */
 /** @typedef {import('../../ui/table.js').Column<any>[]} Columns */
@@ -12,12 +12,13 @@ import { nodesOf, NodeState } from './overview.js';
 const NODE_COLUMNS = [
   { key: 'id', label: 'Node', render: node => nodeLink(node.id) },
   { key: 'state', label: 'State', render: NodeState },
-  { key: 'address', label: 'Address', class: 'breaks', render: ({ address, rack }) => html`${address}${rack && html`<${Badge} title="Rack">${rack}<//>`}` },
+  { key: 'address', label: 'Address', secondary: true, class: 'breaks', render: ({ address, rack }) => html`${address}${rack && html`<${Badge} title="Rack">${rack}<//>`}` },
   { key: 'roles', label: 'Roles', secondary: true, class: 'muted', render: ({ roles, active }) => roles.join(', ').replace('controller', active ? 'active controller' : '$&') },
   figure('leads', 'Leader of', format.number, { secondary: true }),
-  figure('replicas', 'Replicas', format.number),
+  figure('replicas', 'Replicas', format.number, { secondary: true }),
   figure('outOfSync', 'Out of sync', format.number, { secondary: true }),
   figure('sizeBytes', 'Size', format.bytes, { secondary: true }),
+  { key: 'disk', label: 'Free space', numeric: true, render: FreeSpace },
 ];
 
 /** @type {Columns} */
