@@ -15,6 +15,9 @@ class QueryTest extends BrowserCase {
         server.send(
                 "query-sales", sale("DE", "0.10"), sale(HOSTILE + "\\u001b", "9007199254740993.5"), sale("DE", "0.20"));
         browser.open("#/query");
+        browser.fill("Find a table", "query-sales");
+        browser.click("query-sales");
+        browser.until(() -> assertThat(browser.script("return document.querySelector('textarea').value")).isEqualTo("SELECT * FROM \"query-sales\""));
 
         run("SELECT country,\nsum(amuont) FROM \"query-sales\" GROUP BY 1");
         browser.awaitTextIn("[role=alert]", "Line 2", "did you mean 'amount'?", "sum(amuont)");

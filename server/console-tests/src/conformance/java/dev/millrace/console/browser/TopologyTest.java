@@ -73,7 +73,7 @@ class TopologyTest extends BrowserCase {
     void unfolds_the_internal_steps_and_zooms() {
         browser.click("Internal steps");
         browser.awaitTextIn(".graph.laid-out", "repartition", "subscriptions");
-        browser.until(() -> assertThat(overflowing()).isEmpty());
+        browser.awaitTextIn(".graph-zoom output", "70%");
 
         browser.until(() -> {
             browser.click("Zoom in");

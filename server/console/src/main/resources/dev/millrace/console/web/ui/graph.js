@@ -32,8 +32,8 @@ const EDGES_MAX = 600;
 /** A wider graph scrolls, since its text would be too small. */
 const ZOOM_MIN = 0.8;
 
-/** A graph with buttons for its zoom shrinks to any width, and this far for its height. */
-const HEIGHT_ZOOM_MIN = 0.7;
+/** A graph with buttons for its zoom opens at least this large. Fit shrinks it to any width. */
+const OPENING_ZOOM_MIN = 0.7;
 const ZOOM_MAX = 2;
 const ZOOM_STEP = 1.25;
 
@@ -147,14 +147,14 @@ function useLaidOut(nodes, edges, downward) {
   return drawn.current;
 }
 
-/** @param {{zoom: number, onChange: (zoom: number | null) => void}} props null lets the graph fit */
-function ZoomButtons({ zoom, onChange }) {
+/** @param {{zoom: number, fitting: number, onChange: (zoom: number) => void}} props */
+function ZoomButtons({ zoom, fitting, onChange }) {
   return html`
     <div class="row graph-zoom" role="group" aria-label="Zoom">
       <${Button} icon="minus" label="Zoom out" onClick=${() => onChange(zoom / ZOOM_STEP)} />
       <output class="muted small">${Math.round(100 * zoom)}%</output>
       <${Button} icon="plus" label="Zoom in" onClick=${() => onChange(Math.min(ZOOM_MAX, zoom * ZOOM_STEP))} />
-      <${Button} onClick=${() => onChange(null)}>Fit<//>
+      <${Button} onClick=${() => onChange(fitting)}>Fit<//>
     </div>`;
 }
 
@@ -189,11 +189,12 @@ export function Graph({ label, selected, onSelect, downward, tools, ...wanted })
   const into = Map.groupBy(edges, edge => edge.to);
   const [width, height] = downward ? [layout?.height ?? 1, layout?.width ?? 1] : [layout?.width ?? 1, layout?.height ?? 1];
   const widthZoom = Math.min(1, (room.width - 1) / width);
-  const zoom = chosenZoom ?? (tools ? Math.min(widthZoom, Math.max(HEIGHT_ZOOM_MIN, room.height / height)) : Math.max(ZOOM_MIN, widthZoom));
+  const fitting = Math.min(widthZoom, Math.max(OPENING_ZOOM_MIN, room.height / height));
+  const zoom = chosenZoom ?? (tools ? Math.max(OPENING_ZOOM_MIN, fitting) : Math.max(ZOOM_MIN, widthZoom));
   const size = layout && { '--width': `${width}px`, '--height': `${height}px`, '--zoom': zoom };
   const [x, y] = downward ? ['--y', '--x'] : ['--x', '--y'];
   return html`
-    ${tools && html`<div class="row graph-tools">${tools}${layout && html`<${ZoomButtons} zoom=${zoom} onChange=${setZoom} />`}</div>`}
+    ${tools && html`<div class="row graph-tools">${tools}${layout && html`<${ZoomButtons} zoom=${zoom} fitting=${fitting} onChange=${setZoom} />`}</div>`}
     <div key="box" class="graph ${layout ? 'laid-out' : ''}" ref=${box}>
       ${!layout && html`<${Notice} tone="warn">${problem}. Its nodes are listed instead.<//>`}
       <div class="graph-canvas" style=${size} role="group" aria-label=${label} onKeyDown=${moveFocus}>

@@ -1,4 +1,4 @@
-import { breakable, Command, command, href, html, Icon, Loaded, navigate, PageHeader, Section, useApi } from '../../ui/index.js';
+import { Command, command, href, html, Icon, Loaded, navigate, PageHeader, Section, useApi } from '../../ui/index.js';
 import { Editor } from './form/editor.js';
 import { pluginLabel } from './shared.js';
 
@@ -22,7 +22,7 @@ const packageOf = className => className.replace(/\.?[^.]*$/, '');
 function choice({ class: name, type, title }) {
   return html`
     <a class="card" href=${href(['connectors'], { new: 1, plugin: name })} title=${name}>
-      <${Icon} name=${type} /><strong>${title}</strong><span class="muted small">${breakable(packageOf(name))}</span>
+      <${Icon} name=${type} /><strong>${title}</strong>
     </a>`;
 }
 

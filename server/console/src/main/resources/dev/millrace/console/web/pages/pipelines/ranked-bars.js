@@ -5,7 +5,6 @@ import { grouped, timeOf } from './chart-form.js';
 /** @typedef {(string | null)[]} Row */
 
 const BARS_MAX = 10;
-const COLORS = 6;
 const STEP_MS = 1600;
 
 /** A result that has changed within this time shows its latest frame. */
@@ -13,21 +12,6 @@ const LIVE_MS = 15_000;
 
 /** Fewer frames are no film. */
 const REPLAYED_MIN = 5;
-
-/**
- * Returns the number of each label's color. A label keeps its color while it is drawn, and a new one gets the least used.
- * @param {string[]} labels
- */
-function useColors(labels) {
-  const known = useRef(/** @type {Map<string, number>} */ (new Map()));
-  const colors = new Map([...known.current].filter(([label]) => labels.includes(label)));
-  for (const label of labels.filter(each => !colors.has(each))) {
-    const uses = Array.from({ length: COLORS }, (_, i) => [...colors.values()].filter(color => color === i + 1).length);
-    colors.set(label, uses.indexOf(Math.min(...uses)) + 1);
-  }
-  known.current = colors;
-  return colors;
-}
 
 /**
  * The largest values, as bars that glide to their places.
@@ -41,7 +25,6 @@ function Bars({ bars, places }) {
   const key = JSON.stringify(ranked);
   if (shown.current.key !== key) shown.current = { key, now: ranked, before: shown.current.now };
   const gone = shown.current.before.filter(bar => !ranked.some(({ label }) => label === bar.label));
-  const colors = useColors([...ranked, ...gone].map(bar => bar.label));
   // Moving an element in the document would end its transition, so their order is that of the labels.
   const drawn = [...ranked, ...gone].map((bar, i) => ({ ...bar, place: i < ranked.length ? i : -1 }))
     .sort((one, other) => one.label < other.label ? -1 : 1);
@@ -49,7 +32,7 @@ function Bars({ bars, places }) {
     <div class="bars" style=${{ '--places': places }} role="img" aria-label=${ranked.map(bar => `${bar.label}: ${bar.text}`).join(', ')}>
       ${drawn.map(({ label, text, place }) => html`
         <div key=${label} class="bar ${place < 0 ? 'gone' : ''}"
-            style=${{ '--place': place < 0 ? places : place, '--share': Math.min(1, Number(text) / max), '--color': `var(--series-${colors.get(label)})` }}>
+            style=${{ '--place': place < 0 ? places : place, '--share': Math.min(1, Number(text) / max) }}>
           <span class="truncate" title=${label}>${label}</span>
           <span class="bar-track"><span class="bar-fill" /><span class="bar-value">${grouped(text)}</span></span>
         </div>`)}

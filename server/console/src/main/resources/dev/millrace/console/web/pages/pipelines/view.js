@@ -43,8 +43,9 @@ export function View({ pipeline, index, title }) {
   const charted = form && query[formKey] !== 'table';
   const nameOf = (/** @type {number} */ column) => String(rows?.columns[column].name);
   const measure = form?.measures.find(column => nameOf(column) === query[measureKey]) ?? form?.measures[0] ?? -1;
-  const hint = charted && form.kind !== 'figures' && (form.measures.length === 1 ? `by ${nameOf(measure)}` : html`
-    by <select class="measure" aria-label="Column" value=${nameOf(measure)}
+  const isInTitle = charted && measure >= 0 && title.toLowerCase().includes(nameOf(measure).toLowerCase());
+  const hint = charted && form.kind !== 'figures' && (form.measures.length === 1 ? !isInTitle && nameOf(measure) : html`
+    <select class="measure" aria-label="Column" value=${nameOf(measure)}
         onChange=${(/** @type {{currentTarget: HTMLSelectElement}} */ event) => setQuery({ [measureKey]: event.currentTarget.value })}>
       ${form.measures.map(column => html`<option>${nameOf(column)}</option>`)}
     </select>`);

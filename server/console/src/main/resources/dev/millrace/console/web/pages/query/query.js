@@ -3,12 +3,13 @@ import {
   TextField, useEffect, usePoll, useQuery, useState,
 } from '../../ui/index.js';
 import { withRegistry } from '../records/commands.js';
+import { Tables } from './tables.js';
 
 await loadStyles(import.meta.resolve('./query.css'));
 
 /** @typedef {{headings: {name: string, numeric: boolean}[], rows: (string | null)[][], count: number, newest: boolean}} Result */
 /** @typedef {{phase: string, share: number, table?: Result, failure?: {message: string, line: number}}} Frame */
-/** @typedef {{sql: string, follows: boolean, state: 'sending' | 'running' | 'over', frame?: Frame, error?: unknown}} Run */
+/** @typedef {{sql: string, follows: boolean, startedMs: number, state: 'sending' | 'running' | 'over', frame?: Frame, error?: unknown}} Run */
 
 const POLL_MS = 250;
 
@@ -34,7 +35,7 @@ function Rows({ result: { headings, rows, count, newest }, status }) {
 }
 
 /** @param {{run: Run}} props */
-function Outcome({ run: { sql, follows, state, frame, error } }) {
+function Outcome({ run: { sql, follows, startedMs, state, frame, error } }) {
   const { phase, share = 0, table, failure } = frame ?? {};
   const busy = state !== 'over';
   return html`
@@ -45,7 +46,8 @@ function Outcome({ run: { sql, follows, state, frame, error } }) {
         ${failure.line > 0 && html`<span class="query-mistake mono">${sql.split('\n')[failure.line - 1]}</span>`}
       <//>`}
     ${busy && phase === 'WAITING' && html`<${Notice} tone="warn">The brokers do not answer. The query waits for them.<//>`}
-    ${busy && !table && (phase === 'READING' ? html`<${Progress} share=${share} label="Reading the topics" />` : html`<${Loading} label="Starting…" />`)}
+    ${busy && !table && (phase === 'READING' ? html`<${Progress} share=${share} label="Reading the topics" />`
+      : html`<${Loading} label="Starting and planning the query… ${Math.floor((Date.now() - startedMs) / 1000)} s" />`)}
     ${table && html`<${Rows} result=${table} status=${!follows ? '' : busy ? ', following' : ', stopped'} />`}`;
 }
 
@@ -77,7 +79,7 @@ export default function Query() {
   function start(follows) {
     if (!sql.trim() || run?.state === 'sending') return;
     setQuery({ sql });
-    setRun({ sql, follows, state: 'sending' });
+    setRun({ sql, follows, startedMs: Date.now(), state: 'sending' });
     api.post('query', { sql, follows }, { query: { id } }).then(() => update({ state: 'running' }), error => update({ error, state: 'over' }));
   }
 
@@ -89,6 +91,7 @@ export default function Query() {
   return html`
     <${PageHeader} title="Query" subtitle="SQL over topics. A compacted topic is a table, and any other holds events." />
     <div class="stack query-editor">
+      <${Tables} onChoose=${(/** @type {string} */ table) => setSql(`${sql.trimEnd() || 'SELECT * FROM'} ${table}`)} />
       <${TextField} label="SQL" mono rows=${6} value=${sql} onChange=${setSql} aria-invalid=${Boolean(run?.frame?.failure?.line) && run?.sql === sql}
         placeholder="SELECT country, sum(amount) FROM orders GROUP BY country ORDER BY 2 DESC"
         onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && start(false)} />
