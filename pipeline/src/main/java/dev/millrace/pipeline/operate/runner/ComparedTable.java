@@ -18,7 +18,9 @@ public record ComparedTable(String part, String table, long rows, long missing, 
         for (String kind : List.of("sinks", "jobs", "sources")) {
             for (JsonNode part : report.path(kind)) {
                 String name = part.path("name").asText();
-                part.path("tables").properties().forEach(table -> tables.add(of(name, table.getKey(), table.getValue())));
+                part.path("tables")
+                        .properties()
+                        .forEach(table -> tables.add(of(name, table.getKey(), table.getValue())));
             }
         }
         tables.sort(Comparator.comparingLong(table -> -(table.missing + table.extra + table.different)));
@@ -26,6 +28,12 @@ public record ComparedTable(String part, String table, long rows, long missing, 
     }
 
     private static ComparedTable of(String part, String table, JsonNode counts) {
-        return new ComparedTable(part, table, counts.path("rows").asLong(), counts.path("missing").asLong(), counts.path("extra").asLong(), counts.path("different").asLong());
+        return new ComparedTable(
+                part,
+                table,
+                counts.path("rows").asLong(),
+                counts.path("missing").asLong(),
+                counts.path("extra").asLong(),
+                counts.path("different").asLong());
     }
 }

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.operate.runner;
 
-import org.jspecify.annotations.Nullable;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.deployment.Notes;
 import dev.millrace.pipeline.Plural;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last verification of a pipeline. It has no values of records.
@@ -24,7 +24,14 @@ import java.util.stream.Stream;
  * @param compared the tables with the most differences; null from an earlier release
  * @param unlisted the number of further tables
  */
-public record Verification(long timeMs, String name, List<String> tables, boolean succeeded, List<String> summary, @Nullable List<ComparedTable> compared, int unlisted) {
+public record Verification(
+        long timeMs,
+        String name,
+        List<String> tables,
+        boolean succeeded,
+        List<String> summary,
+        @Nullable List<ComparedTable> compared,
+        int unlisted) {
 
     /** Keeps the record far below the brokers' limit for its size. */
     private static final int LINES_MAX = 100;
@@ -43,7 +50,7 @@ public record Verification(long timeMs, String name, List<String> tables, boolea
             notes(worker).set(pipeline, null);
         } else if ((request.action() == Action.VERIFY || request.action() == Action.REPAIR)
                 && DeployedPipeline.nameOf(worker, pipeline).isPresent()) {
-List<ComparedTable> compared = ComparedTable.in(report.figures());
+            List<ComparedTable> compared = ComparedTable.in(report.figures());
             notes(worker)
                     .set(
                             pipeline,
@@ -52,7 +59,9 @@ List<ComparedTable> compared = ComparedTable.in(report.figures());
                                     request.name(),
                                     request.tables(),
                                     report.succeeded(),
-                                    shortened(report.summary()), compared.stream().limit(LINES_MAX).toList(), Math.max(0, compared.size() - LINES_MAX)));
+                                    shortened(report.summary()),
+                                    compared.stream().limit(LINES_MAX).toList(),
+                                    Math.max(0, compared.size() - LINES_MAX)));
         }
     }
 

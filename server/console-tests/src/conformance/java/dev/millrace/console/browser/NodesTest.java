@@ -6,7 +6,8 @@ class NodesTest extends BrowserCase {
     @Test
     void shows_the_broker_the_quorum_the_worker_and_the_last_hour() {
         browser.open("#/nodes");
-        browser.awaitTextIn("table[aria-label=Nodes]", "Up", server.bootstrapServers(), "broker, active controller", "B of ");
+        browser.awaitTextIn(
+                "table[aria-label=Nodes]", "Up", server.bootstrapServers(), "broker, active controller", "B of ");
         browser.awaitTextIn("table[aria-label=Quorum]", "Leader");
         browser.awaitTextIn("table[aria-label=Workers]", "This node");
         browser.awaitText("The last hour", "Heap", "Of one core");

@@ -100,14 +100,17 @@ class OperationsTest extends BrowserCase {
         server.millrace("apply", shop.folder().toString(), "--settle", "0", "--url", server.url());
         shop.edit("views.sql", "A remark", HOSTILE);
         server.millrace("apply", shop.folder().toString(), "--settle", "0", "--url", server.url());
-        browser.until(() -> assertThat(server.get("/console/api/pipelines").body()).contains("viewed"));
+        browser.until(
+                () -> assertThat(server.get("/console/api/pipelines").body()).contains("viewed"));
         browser.open("#/pipelines/viewed");
 
         browser.click("Lineage");
-        browser.until(() -> assertThat(browser.texts(".graph-origins")).containsExactly("from vieweddb.orders", "from vieweddb.customers"));
+        browser.until(() -> assertThat(browser.texts(".graph-origins"))
+                .containsExactly("from vieweddb.orders", "from vieweddb.customers"));
 
         browser.click("History");
-        browser.until(() -> assertThat(browser.texts(".section:first-child .diff :is(.bad, .good) > :last-child")).containsExactly("-- A remark", "-- " + HOSTILE));
+        browser.until(() -> assertThat(browser.texts(".section:first-child .diff :is(.bad, .good) > :last-child"))
+                .containsExactly("-- A remark", "-- " + HOSTILE));
         browser.open("#/jobs/viewed-pick?tab=history");
         browser.awaitText("Revision 1", "CREATE VIEW viewed_items");
         assertThat(browser.text("main")).doesNotContain("plan");

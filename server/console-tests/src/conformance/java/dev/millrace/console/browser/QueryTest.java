@@ -17,7 +17,8 @@ class QueryTest extends BrowserCase {
         browser.open("#/query");
         browser.fill("Find a table", "query-sales");
         browser.click("query-sales");
-        browser.until(() -> assertThat(browser.script("return document.querySelector('textarea').value")).isEqualTo("SELECT * FROM \"query-sales\""));
+        browser.until(() -> assertThat(browser.script("return document.querySelector('textarea').value"))
+                .isEqualTo("SELECT * FROM \"query-sales\""));
 
         run("SELECT country,\nsum(amuont) FROM \"query-sales\" GROUP BY 1");
         browser.awaitTextIn("[role=alert]", "Line 2", "did you mean 'amount'?", "sum(amuont)");

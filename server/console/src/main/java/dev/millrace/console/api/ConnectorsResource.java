@@ -1,11 +1,10 @@
 package dev.millrace.console.api;
 
-import dev.millrace.connect.deploy.Change;
-import dev.millrace.operations.schemas.SchemaDifference;
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.ConsoleContext;
@@ -15,6 +14,7 @@ import dev.millrace.operations.connectors.ConnectorViews;
 import dev.millrace.operations.connectors.Health.State;
 import dev.millrace.operations.connectors.Previews;
 import dev.millrace.operations.connectors.Stage;
+import dev.millrace.operations.schemas.SchemaDifference;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -111,7 +111,8 @@ public final class ConnectorsResource {
 
     private static List<String> lines(@Nullable String text) {
         if (text != null && text.lines().count() > LINES_MAX) {
-            throw RequestRefusedException.badRequest("The text has over " + LINES_MAX + " lines: millrace history compares it");
+            throw RequestRefusedException.badRequest(
+                    "The text has over " + LINES_MAX + " lines: millrace history compares it");
         }
         return text == null ? List.of() : text.lines().toList();
     }

@@ -1,15 +1,14 @@
 package dev.millrace.console.api;
 
-import dev.millrace.connect.plan.PlanImage;
-import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.console.graph.Lineage;
-import java.util.stream.Stream;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.rest.ConnectorRecords;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.graph.Lineage;
 import dev.millrace.console.graph.LivePipeline;
 import dev.millrace.console.graph.PipelineGraph;
 import dev.millrace.console.graph.PipelineSummary;
@@ -35,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +108,8 @@ public final class PipelinesResource {
         PlanImage image = context.worker().worker().storage().plan().image();
         return answer(SharedCluster.deadline(), all -> find(all, name).parts().stream()
                 .filter(part -> part.type() == ConnectorType.JOB)
-                .flatMap(job -> Stream.ofNullable(image.connector(job.name())).flatMap(plan -> Lineage.of(job.wiring(), plan.config())))
+                .flatMap(job -> Stream.ofNullable(image.connector(job.name()))
+                        .flatMap(plan -> Lineage.of(job.wiring(), plan.config())))
                 .toList());
     }
 

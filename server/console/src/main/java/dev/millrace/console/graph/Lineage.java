@@ -21,6 +21,7 @@ public record Lineage(String topic, List<String> inputs) {
 
     private static Lineage ofView(QueryPlan.View view) {
         List<Table> read = new QueryPlan(List.of(view), null, 1).tables();
-        return new Lineage(view.result().topic(), read.stream().map(Table::topic).toList());
+        return new Lineage(
+                view.result().topic(), read.stream().map(Table::topic).toList());
     }
 }

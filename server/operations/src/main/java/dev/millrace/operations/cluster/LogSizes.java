@@ -45,7 +45,8 @@ public record LogSizes(Map<Integer, Map<String, LogDirDescription>> dirsByBroker
         Map<Integer, Disk> disks = new TreeMap<>();
         dirsByBroker.forEach((broker, dirs) -> dirs.values().stream()
                 .filter(dir -> dir.usableBytes().isPresent() && dir.totalBytes().isPresent())
-                .map(dir -> new Disk(dir.usableBytes().orElseThrow(), dir.totalBytes().orElseThrow()))
+                .map(dir -> new Disk(
+                        dir.usableBytes().orElseThrow(), dir.totalBytes().orElseThrow()))
                 .min(Comparator.comparingLong(Disk::usableBytes))
                 .ifPresent(disk -> disks.put(broker, disk)));
         return disks;

@@ -76,7 +76,8 @@ public record SchemaDifference(int from, int to, List<FieldChange> fields, List<
             add('+', current, lines);
             return;
         }
-        for (AbstractDelta<String> delta : DiffUtils.diff(old, current, /* includeEqualParts= */ true).getDeltas()) {
+        for (AbstractDelta<String> delta :
+                DiffUtils.diff(old, current, /* includeEqualParts= */ true).getDeltas()) {
             if (delta.getType() == DeltaType.EQUAL) {
                 add(' ', delta.getSource().getLines(), lines);
             } else {

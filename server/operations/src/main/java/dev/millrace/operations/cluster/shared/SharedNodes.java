@@ -28,7 +28,7 @@ public final class SharedNodes {
             ClusterStatus status,
             boolean counted,
             Map<Integer, Long> sizeBytes,
-Map<Integer, LogSizes.Disk> disks,
+            Map<Integer, LogSizes.Disk> disks,
             List<QuorumReplica> quorum,
             long ageMs) {}
 
@@ -64,7 +64,8 @@ Map<Integer, LogSizes.Disk> disks,
             return new Overview(
                     status,
                     described.isPresent(),
-                    sizes.byBroker(), sizes.disks(),
+                    sizes.byBroker(),
+                    sizes.disks(),
                     view.value().quorum(),
                     SharedCluster.nowMs() - atMs);
         });

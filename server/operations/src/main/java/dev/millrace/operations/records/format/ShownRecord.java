@@ -48,8 +48,8 @@ public record ShownRecord(
     }
 
     private static int previewChars(Payload payload) {
- return payload.schemaId() == null && payload.schema() == null ? PREVIEW_CHARS : PREVIEW_ROW_CHARS;
-}
+        return payload.schemaId() == null && payload.schema() == null ? PREVIEW_CHARS : PREVIEW_ROW_CHARS;
+    }
 
     private static boolean isLong(@Nullable Payload payload) {
         return payload != null && payload.text().length() > previewChars(payload);
