@@ -22,6 +22,7 @@ class QueryTest extends BrowserCase {
 
         run("SELECT country,\nsum(amuont) FROM \"query-sales\" GROUP BY 1");
         browser.awaitTextIn("[role=alert]", "Line 2", "did you mean 'amount'?", "sum(amuont)");
+        assertThat(browser.texts(".sql-keyword")).containsExactly("SELECT", "FROM", "GROUP", "BY");
 
         run("SELECT country, sum(amount) FROM \"query-sales\"\nGROUP BY 1 ORDER BY 2");
         awaitRows("DE\t0.30", HOSTILE + "\\u001b\t9007199254740993.5");

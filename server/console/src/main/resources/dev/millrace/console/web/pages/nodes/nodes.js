@@ -12,7 +12,7 @@ import { FreeSpace, nodesOf, NodeState } from './overview.js';
 const NODE_COLUMNS = [
   { key: 'id', label: 'Node', render: node => nodeLink(node.id) },
   { key: 'state', label: 'State', render: NodeState },
-  { key: 'address', label: 'Address', secondary: true, class: 'breaks', render: ({ address, rack }) => html`${address}${rack && html`<${Badge} title="Rack">${rack}<//>`}` },
+  { key: 'address', label: 'Address', secondary: true, render: ({ address, rack }) => html`${address} ${rack && html`<${Badge} title="Rack">${rack}<//>`}` },
   { key: 'roles', label: 'Roles', secondary: true, class: 'muted', render: ({ roles, active }) => roles.join(', ').replace('controller', active ? 'active controller' : '$&') },
   figure('leads', 'Leader of', format.number, { secondary: true }),
   figure('replicas', 'Replicas', format.number, { secondary: true }),

@@ -1,8 +1,9 @@
 import {
   api, Button, Command, Empty, ErrorNotice, format, html, Loading, loadStyles, Notice, PageHeader, Progress, Section, setQuery, Table,
-  TextField, useEffect, usePoll, useQuery, useState,
+  useEffect, usePoll, useQuery, useState,
 } from '../../ui/index.js';
 import { withRegistry } from '../records/commands.js';
+import { Editor } from './editor.js';
 import { Tables } from './tables.js';
 
 await loadStyles(import.meta.resolve('./query.css'));
@@ -90,9 +91,9 @@ export default function Query() {
 
   return html`
     <${PageHeader} title="Query" subtitle="SQL over topics. A compacted topic is a table, and any other holds events." />
-    <div class="stack query-editor">
+    <div class="stack">
       <${Tables} onChoose=${(/** @type {string} */ table) => setSql(`${sql.trimEnd() || 'SELECT * FROM'} ${table}`)} />
-      <${TextField} label="SQL" mono rows=${6} value=${sql} onChange=${setSql} aria-invalid=${Boolean(run?.frame?.failure?.line) && run?.sql === sql}
+      <${Editor} value=${sql} onChange=${setSql} aria-invalid=${Boolean(run?.frame?.failure?.line) && run?.sql === sql}
         placeholder="SELECT country, sum(amount) FROM orders GROUP BY country ORDER BY 2 DESC"
         onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && start(false)} />
       <div class="row">

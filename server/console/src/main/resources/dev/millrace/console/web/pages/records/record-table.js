@@ -19,8 +19,11 @@ function Cell(props) {
   return useMemo(() => html`<div class="truncate"><${PayloadLine} ...${props} /></div>`, [props.payload]);
 }
 
-/** @param {string} json */
-const fieldCell = json => html`<div class="truncate mono ${json === 'null' ? 'faint' : ''}">${json.replace(/^"|"$/g, '')}</div>`;
+/** @param {string} json a text loses its quotes, and keeps the escapes of control characters */
+function fieldCell(json) {
+  const text = json.startsWith('"') ? json.replace(/\\(["\\])|"/g, '$1') : json;
+  return html`<div class="truncate mono ${json === 'null' ? 'faint' : ''}">${text}</div>`;
+}
 
 /**
  * Returns a column for each field if all values have a schema, else one for the whole value.
