@@ -2,6 +2,7 @@ import {
   ActionButton, api, breakable, Code, CodeHelp, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
 } from '../../ui/index.js';
 import { mirrorFigures, MirrorTables } from './mirror.js';
+import { Notes } from './notes.js';
 import { troubleText } from './shared.js';
 
 /** @typedef {import('./shared.js').Details} Details */
@@ -100,7 +101,8 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     ...activity.flow.last_error && state !== 'FAILED' && activity.flow.last_error !== activity.trouble?.cause
       ? [{ origin: `${labelOf(id, nouns)}, last error of a record or write`, text: activity.flow.last_error }] : [],
   ]);
-  const codes = parts.flatMap(({ activity }) => [activity.trouble?.problem ?? [], activity.problems].flat()).map(({ code }) => code);
+  const codes = parts.flatMap(({ activity }) => [activity.trouble?.problem ?? [], activity.problems.filter(({ note }) => !note)].flat())
+    .map(({ code }) => code);
   const recent = pastFailures.map(({ task, timeMs, worker, error }) =>
     ({ origin: `${format.time(timeMs)}, ${labelOf(task, nouns).toLowerCase()} on ${worker}`, text: error }));
   const used = topics.length > 0 && html`
@@ -126,6 +128,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     <//>
     <${ConnectorHistory} name=${row.name} height=${120} />
     <${Section} title="${nouns.part}s" hint=${!job && !mirror && used}><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
+    <${Notes} parts=${parts} />
     ${mirror && html`<${MirrorTables} mirror=${mirror} />`}
     <${Findings} title="Recent failures" hint="Newest first" findings=${recent} />`;
 }

@@ -1,8 +1,9 @@
 import { ConnectorHistory } from '../../ui/history.js';
 import {
-  Badge, Button, CodeHelp, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
+  Badge, Button, CodeHelp, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useApi, useEffect, useQuery, useRef,
 } from '../../ui/index.js';
 import { mirrorFigures, phaseCounts } from '../connectors/mirror.js';
+import { Notes } from '../connectors/notes.js';
 import { pluginLabel, troubleText } from '../connectors/shared.js';
 import { LiveRecords } from '../records/live-records.js';
 import { isDeadLetters, sizeText, toneOf, unitOf } from './model.js';
@@ -66,6 +67,7 @@ function Records({ choices, figures }) {
 /** @param {{part: Part, pipeline: import('./model.js').Pipeline}} props */
 function PartPanel({ part, pipeline: { topics, local } }) {
   const { name, type, health, throughput } = part;
+  const details = useApi('connectors/details', { name }, { intervalMs: 10_000 }).data;
   /** @type {(end: 'writers' | 'readers' | 'rejecters', words: string) => {value: string, label: string}[]} */
   const at = (end, words) => topics.filter(node => node[end].includes(name))
     .flatMap(node => node.topics.map(topic => ({ value: topic.name, label: `${words} ${topic.name}` })));
@@ -89,6 +91,7 @@ function PartPanel({ part, pipeline: { topics, local } }) {
       ${health.cause && html`<${Notice} tone=${toneOf(health.state)}>${health.since !== null && `${troubleText(health)}: `}${health.cause}<//>`}
       ${throughput.lastError && !health.cause && html`<${Notice} tone="warn">Last error: ${throughput.lastError}<//>`}
       ${part.warnings.map(warning => html`<${Notice} tone="warn">${warning}<//>`)}
+      <${Notes} parts=${details?.parts ?? []} />
       <${CodeHelp} codes=${part.codes} />
       <${Records} figures=${figures} choices=${[...passing, ...at('rejecters', 'set aside in')]} />
       <${ConnectorHistory} key=${name} name=${name} height=${110} />
