@@ -18,7 +18,7 @@ export function Lineage({ name, tables }) {
       const isResult = results.some(result => result.topic === topic);
       return {
         id: topicId(topic), title: topic, icon: isResult ? 'job' : 'table', quiet: !isResult, tone: worst && verdictOf(worst).tone, width: 240, height: 52,
-        body: html`<span class="node-state" title=${worst?.cause?.text}>${worst?.verdict ?? 'in no sink'}</span>`,
+        body: html`<span class="node-state" title=${worst?.cause?.text}>${worst ? `${verdictOf(worst).state} in ${worst.part}` : 'Topic'}</span>`,
       };
     });
     const edges = results.flatMap(({ topic, inputs }) => inputs.map(input => ({ from: topicId(input), to: topicId(topic) })));

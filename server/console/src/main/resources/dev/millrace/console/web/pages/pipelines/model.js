@@ -79,10 +79,11 @@ export const toneOf = state => TONES[state] ?? 'info';
 const VERDICT_TONES = { stopped: 'neutral', incomplete: 'bad', failing: 'bad', loading: 'info', behind: 'warn', current: 'good' };
 
 /**
- * Returns the properties of a table's badge.
+ * Returns the properties of a table's badge. A current table may be in trouble too, as when a disk is nearly full.
  * @param {TableVerdict} table
  */
-export const verdictOf = ({ verdict, trouble }) => ({ state: verdict, tone: trouble ? 'bad' : VERDICT_TONES[verdict] });
+export const verdictOf = ({ verdict, trouble }) =>
+  ({ state: trouble && verdict === 'current' ? 'at risk' : verdict, tone: trouble ? 'bad' : VERDICT_TONES[verdict] });
 
 /**
  * Returns the properties of a pipeline's badge. It shows the worst table while all parts run or none explains its trouble, else the worst part.
@@ -100,7 +101,7 @@ export function statusOf({ state, states, troubles, worstTable }) {
  */
 export function tableTrouble({ worstTable: table, troubles }) {
   if (!table?.trouble || !table.cause || troubles.some(part => part.name === table.cause?.part)) return null;
-  return { subject: `${table.table ?? table.part} is ${table.verdict}`, text: table.cause.text, code: table.cause.code };
+  return { subject: `${table.table ?? table.part} is ${verdictOf(table).state}`, text: table.cause.text, code: table.cause.code };
 }
 
 /** @param {string | null} [name] */
