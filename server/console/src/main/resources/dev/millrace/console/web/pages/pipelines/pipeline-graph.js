@@ -45,7 +45,7 @@ function topicNode(node) {
   const letters = isDeadLetters(node);
   const missing = node.topics.length === 0;
   const amount = `${sizeText(size, format.compact)} ${unitOf(node)}${records === 1 ? '' : 's'}`;
-  const names = node.topics.map(topic => topic.name.slice(label.length - 1)).join(', ');
+  const names = node.topics.map(topic => topic.name.slice(label.lastIndexOf('.') + 1)).join(', ');
   const body = html`
     ${count > 1 && html`<span title=${names}>${format.count(count, 'topic')}${names && `: ${names}`}</span>`}
     ${missing ? html`<span>Does not exist yet</span>` : html`

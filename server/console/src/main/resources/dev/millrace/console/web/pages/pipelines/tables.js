@@ -5,7 +5,7 @@ import { tableTrouble, verdictOf } from './model.js';
 
 /** @type {import('../../ui/table.js').Column<TableVerdict>[]} */
 const COLUMNS = [
-  { key: 'table', label: 'Table', sortable: true, class: 'breaks', render: row => breakable(row.table ?? '') },
+  { key: 'table', label: 'Table', class: 'breaks', render: row => breakable(row.table ?? '') },
   { key: 'verdict', label: 'Verdict', render: row => html`<${Status} ...${verdictOf(row)} />` },
   { key: 'part', label: 'Written by', secondary: true, class: 'muted' },
   figure('rows', 'Rows', format.number),
