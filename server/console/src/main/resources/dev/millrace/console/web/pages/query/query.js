@@ -91,7 +91,7 @@ export default function Query() {
 
   return html`
     <${PageHeader} title="Query" subtitle="SQL over topics. A compacted topic is a table, and any other holds events." />
-    <div class="stack">
+    <div class="stack query-editor">
       <${Tables} onChoose=${(/** @type {string} */ table) => setSql(`${sql.trimEnd() || 'SELECT * FROM'} ${table}`)} />
       <${Editor} value=${sql} onChange=${setSql} aria-invalid=${Boolean(run?.frame?.failure?.line) && run?.sql === sql}
         placeholder="SELECT country, sum(amount) FROM orders GROUP BY country ORDER BY 2 DESC"
