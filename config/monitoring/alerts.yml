@@ -50,6 +50,14 @@ groups:
           summary: "{{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} free"
           description: A full disk stops writes. Add space, or shorten the retention of large topics.
 
+      - alert: MillraceDiskFull
+        expr: millrace_log_dir_usable_bytes{job=~"millrace.*"} < 2e6 and millrace_log_dir_size_bytes > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.path }} on {{ $labels.instance }} is full"
+          description: Its topics take no records. Free or add space, and the work goes on.
+
   - name: millrace-pipelines
     rules:
       - alert: MillracePartInTrouble
@@ -61,7 +69,7 @@ groups:
           description: 'It retries, is stalled or keeps failing. "millrace describe {{ $labels.connector }}" shows the cause.'
 
       - alert: MillraceTableInTrouble
-        expr: max by (job, pipeline, table, verdict, cause, code) (millrace_table_trouble{job=~"millrace.*"}) > 0
+        expr: max by (job, pipeline, table, verdict, cause, code) (millrace_table_trouble{job=~"millrace.*", code!="LOW_DISK"}) > 0
         for: 15s
         labels: {severity: critical}
         annotations:

@@ -141,13 +141,14 @@ public final class ConnectWorker implements AutoCloseable {
         if (error == null) {
             error = worker.group().error();
         }
-        return error == null
+        WorkerHealth own = error == null
                 ? new WorkerHealth(
                         WorkerHealth.Status.healthy, "Worker has completed startup and is ready to handle requests.")
                 : new WorkerHealth(
                         WorkerHealth.Status.unhealthy,
                         "Worker was unable to handle this request and may be unable to handle other requests. "
                                 + error);
+        return worker.disks().problem().map(disk -> own.withDisk(disk.code())).orElse(own);
     }
 
     public WorkerViews views() {

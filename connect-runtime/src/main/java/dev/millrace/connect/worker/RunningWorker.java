@@ -21,6 +21,7 @@ import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.RestingWriters;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
+import dev.millrace.connect.worker.supervision.DiskWatch;
 import dev.millrace.connect.worker.supervision.Hold;
 import dev.millrace.connect.worker.supervision.Launcher;
 import dev.millrace.connect.worker.supervision.Reconciler;
@@ -77,6 +78,7 @@ public final class RunningWorker implements AutoCloseable {
     private final Metrics metrics;
     private final WorkerGroup group;
     private final StatusPublisher publisher;
+    private final DiskWatch disks;
     private final StatusView statuses;
 
     private final Reconciler reconciler;
@@ -145,7 +147,8 @@ public final class RunningWorker implements AutoCloseable {
         this.restingWriters = new RestingWriters(storage, new ClusterAdmin(admin), this::isFirst);
         this.publisher = new StatusPublisher(
                 config.workerId(), config.configTopic().name(), storage, group, secrets::hide, clock);
-        this.statuses = new StatusView(storage, group, config.workerId(), clock);
+        this.disks = new DiskWatch(admins.storage(), clock);
+        this.statuses = new StatusView(storage, group, disks, config.workerId(), clock);
         var host = new ConnectorHost(plugins, secrets, leases, storage, stores, metrics);
         this.reconciler = new Reconciler(
                 storage.plan(),
@@ -191,6 +194,7 @@ public final class RunningWorker implements AutoCloseable {
             worker.reconciler.start();
             worker.jobState.start();
             worker.restingWriters.start();
+            worker.disks.start();
             return worker;
         } catch (RuntimeException e) {
             TaskWithResources.closeAll(opened);
@@ -339,6 +343,10 @@ public final class RunningWorker implements AutoCloseable {
         return jobState;
     }
 
+    public DiskWatch disks() {
+        return disks;
+    }
+
     public StatusView statuses() {
         return statuses;
     }
@@ -406,6 +414,7 @@ public final class RunningWorker implements AutoCloseable {
 
     @Override
     public void close() {
+        disks.close();
         restingWriters.close();
         reconciler.close();
         jobState.close();

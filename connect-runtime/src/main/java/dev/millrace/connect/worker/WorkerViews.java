@@ -46,7 +46,7 @@ public record WorkerViews(ConnectWorker connect) {
     public WorkerMetrics metrics() {
         RunningWorker worker = connect.worker();
         return new LocalMetrics(
-                        worker.reconciler(), worker.group(), worker.storage().activities())
+                        worker.reconciler(), worker.group(), worker.storage().activities(), worker.disks())
                 .of(worker.storage().plan().image(), connect::type);
     }
 

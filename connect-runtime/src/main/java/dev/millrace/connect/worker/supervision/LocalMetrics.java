@@ -23,7 +23,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** Reads the {@link WorkerMetrics} from memory. It asks no broker and calls no connector. Any thread. */
-public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivityStore activities) {
+public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivityStore activities, DiskWatch disks) {
 
     /** Leaves out the parts of deleted connectors, which may take a while to stop. */
     public WorkerMetrics of(PlanImage image, Function<Map<String, String>, ConnectorType> types) {
@@ -65,7 +65,7 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
                 troubles.merge(id.connector(), trouble, BinaryOperator.minBy(Trouble.WORST_FIRST));
             }
         }
-        Trouble ofWorker = group.trouble();
+        Trouble ofWorker = disks.trouble().orElse(group.trouble());
         if (ofWorker != null) {
             image.connectors().values().stream()
                     .filter(plan -> plan.target() == TargetState.RUNNING)

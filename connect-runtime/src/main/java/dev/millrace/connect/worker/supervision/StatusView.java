@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests for the status of connectors and tasks, wherever they run. Any thread. */
-public record StatusView(WorkerStorage storage, WorkerGroup group, String workerId, InstantSource clock) {
+public record StatusView(
+        WorkerStorage storage, WorkerGroup group, DiskWatch disks, String workerId, InstantSource clock) {
 
     /** Returns the status, in which a running connector has failed if all its tasks have. */
     public ConnectorStatus status(ConnectorPlan plan, ConnectorType type) {
@@ -86,6 +87,13 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
         if (suspended != null) {
             return new Trouble(Trouble.State.STALLED, suspended.reason(), suspended.sinceMs());
         }
+        // A full disk explains the parts' own waits and timeouts, which other workers can't even publish.
+        return disks.trouble()
+                .filter(full -> plan.target() == TargetState.RUNNING)
+                .orElse(ownTrouble(plan));
+    }
+
+    private @Nullable Trouble ownTrouble(ConnectorPlan plan) {
         Stream<@Nullable Trouble> ofParts = Stream.concat(
                         Stream.of(WorkId.of(plan.name())), plan.tasks().stream().map(WorkId::of))
                 .map(id -> storage.activities().latest(id).trouble());
@@ -145,7 +153,8 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
 
     /** Kafka Connect has no state for a task that runs and passes no records, so its trace has the cause. */
     private @Nullable String trace(WorkId task, StatusStore.Status status) {
-        Trouble trouble = storage.activities().latest(task).trouble();
+        Trouble trouble =
+                disks.trouble().orElse(storage.activities().latest(task).trouble());
         return state(status) == RunState.RUNNING && trouble != null ? trouble.line() : status.trace();
     }
 

@@ -1,8 +1,10 @@
 package dev.millrace.cli.cluster;
 
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.progress.Figures;
+import dev.millrace.connect.health.DiskSpace;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.nodes.ClusterStatus;
 import dev.millrace.operations.cluster.nodes.StatusQuery;
@@ -11,16 +13,19 @@ import java.util.List;
 import java.util.Objects;
 
 /** The state of a cluster, as the result of a command. */
-public record StatusReport(@JsonValue ClusterStatus status) implements Report {
+public record StatusReport(@JsonUnwrapped ClusterStatus status, List<DiskSpace> disks) implements Report {
     public static StatusReport of(BrokerAccess cluster) {
         try (ClusterClient client = cluster.client(StatusQuery.REQUEST_TIMEOUT_MS)) {
-            return new StatusReport(StatusQuery.status(client));
+            // The status is last: without a quorum it blocks its connection.
+            List<DiskSpace> disks = StatusQuery.disks(client);
+            return new StatusReport(StatusQuery.status(client), disks);
         }
     }
 
     @Override
     public List<String> lines() {
-        var table = new TextTable("node", "address", "rack", "roles", "state", "leads", "replicas", "out of sync");
+        var table = new TextTable(
+                "node", "address", "rack", "roles", "state", "leads", "replicas", "out of sync", "disk free");
         for (ClusterStatus.Member node : status.nodes()) {
             table.add(
                     node.id(),
@@ -30,7 +35,8 @@ public record StatusReport(@JsonValue ClusterStatus status) implements Report {
                     node.state(),
                     node.leads(),
                     node.replicas(),
-                    node.outOfSync());
+                    node.outOfSync(),
+                    freeSpace(node.id()));
         }
         List<String> lines = new ArrayList<>();
         lines.add("cluster " + status.clusterId() + ": "
@@ -44,6 +50,16 @@ public record StatusReport(@JsonValue ClusterStatus status) implements Report {
             lines.add(
                     "This is one broker's view; its leaders may serve reads only. Start a majority of the controllers.");
         }
+        disks.stream()
+                .flatMap(disk -> disk.problem().stream())
+                .distinct()
+                .forEach(problem -> lines.add("warning: " + problem));
         return lines;
+    }
+
+    private String freeSpace(int node) {
+        return DiskSpace.worst(disks.stream().filter(disk -> disk.node() == node))
+                .map(disk -> Figures.bytes(disk.usableBytes()) + " of " + Figures.bytes(disk.totalBytes()))
+                .orElse("");
     }
 }

@@ -1,24 +1,29 @@
 package dev.millrace.operations.cluster.nodes;
 
+import dev.millrace.connect.health.DiskSpace;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -36,6 +41,23 @@ public final class StatusQuery {
     public static ClusterStatus status(ClusterClient client) {
         Map<TopicPartition, TopicPartitionInfo> partitions = client.partitions();
         return nodes(client).with(partitions).status();
+    }
+
+    /** Returns the disks of the brokers that answer. */
+    public static List<DiskSpace> disks(ClusterClient client) {
+        List<Integer> brokers = client
+                .get("list the brokers", client.admin().describeCluster().nodes())
+                .stream()
+                .map(Node::id)
+                .toList();
+        var answers = client.admin()
+                .describeLogDirs(brokers, new DescribeLogDirsOptions().timeoutMs(SILENCE_MS))
+                .descriptions();
+        List<DiskSpace> disks = new ArrayList<>();
+        new TreeMap<>(answers)
+                .forEach((node, answer) -> client.getUnless(ApiException.class, "describe the disks", answer)
+                        .ifPresent(dirs -> DiskSpace.of(node, dirs.values()).forEach(disks::add)));
+        return disks;
     }
 
     /** Returns the nodes without their partitions. */
