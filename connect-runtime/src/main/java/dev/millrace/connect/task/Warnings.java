@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the first distinct warnings of a connector, task or job. Thread-safe. */
+/** Keeps the first distinct warnings of a connector, task or job, and its notes. Thread-safe. */
 public final class Warnings {
 
     static final String MORE = "The log has more warnings.";
@@ -34,6 +34,7 @@ public final class Warnings {
     private record Entry(Problem problem, String logger, boolean ofOutage) {}
 
     private final Map<String, Entry> byText = new LinkedHashMap<>();
+    private final Map<List<String>, Problem> notes = new LinkedHashMap<>();
     private boolean incomplete;
 
     /** Adds a warning, whose text has no secrets. */
@@ -42,6 +43,14 @@ public final class Warnings {
         boolean ofOutage = warning.code().isTransient() || (thrown != null && Outages.explain(thrown));
         // A raised warning comes again as a line of the log, without its code.
         add(cut(warning.toString(), LENGTH_MAX), new Entry(kept.asWarning(), logger, ofOutage));
+    }
+
+    /** Keeps a note without secrets, in place of the one that its connector or task has made under the same heading. */
+    public synchronized void addNote(String author, Problem note) {
+        List<String> key = List.of(author, note.toString().lines().findFirst().orElse(""));
+        if (notes.size() < COUNT_MAX || notes.containsKey(key)) {
+            notes.put(key, note.edit(text -> cut(text, OWN_LENGTH_MAX)));
+        }
     }
 
     private static String cut(String text, int lengthMax) {
@@ -98,10 +107,12 @@ public final class Warnings {
         incomplete &= !byText.values().removeIf(hasEnded);
     }
 
-    /** Returns the warnings, oldest first. A last line says so if some are left out. */
+    /** Returns the notes and then the warnings, oldest first. A last line says so if some are left out. */
     public synchronized List<Problem> all() {
         Stream<Problem> more =
                 incomplete ? Stream.of(Problem.of(Code.OTHER, MORE).asWarning()) : Stream.empty();
-        return Stream.concat(byText.values().stream().map(Entry::problem), more).toList();
+        return Stream.of(notes.values().stream(), byText.values().stream().map(Entry::problem), more)
+                .flatMap(some -> some)
+                .toList();
     }
 }

@@ -16,6 +16,15 @@ class WarningsTest {
     private final Warnings warnings = new Warnings();
 
     @Test
+    void a_note_replaces_only_that_of_its_own_task() {
+        warnings.addNote("a", Code.LEFT_OUT.note("Left out:", List.of("view v")));
+        warnings.addNote("b", Code.LEFT_OUT.note("Left out:", List.of("check\nc")));
+        warnings.addNote("a", Code.LEFT_OUT.note("Left out:", List.of("view v, w")));
+
+        assertThat(lines()).containsExactly("Left out:\nview v, w", "Left out:\ncheck c");
+    }
+
+    @Test
     void keeps_a_long_warning_with_a_code_whole_and_once() {
         String list = "table, ".repeat(200);
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param written accepted by a topic or a sink's connector
  * @param filtered dropped on purpose: by a transform, or by a job as late, unmatched or invalid
  * @param setAside failed and skipped, with or without a dead letter
- * @param problems its warnings
+ * @param problems its warnings and notes
  * @param late the filtered records of a job whose windows were closed
  * @param unmatched the filtered records of a job for which an inner join found no partner
  * @param emptyTables the tables without rows that a source or sink has passed on
@@ -61,7 +61,10 @@ public record Account(
 
     @JsonProperty
     public List<String> warnings() {
-        return problems.stream().map(Problem::toString).toList();
+        return problems.stream()
+                .filter(problem -> !problem.note())
+                .map(Problem::toString)
+                .toList();
     }
 
     public Account withWarnings(List<String> more) {

@@ -18,7 +18,8 @@ public final class WithoutMessages {
 
     private static final Messages HIDING = new Messages(
             WithoutMessages::text,
-            problem -> new Problem(problem.code(), null, problem.isWarning(), Text.of(text(problem.toString()))));
+            problem -> new Problem(
+                    problem.code(), null, problem.isWarning(), Text.of(text(problem.toString())), problem.note()));
 
     private WithoutMessages() {}
 

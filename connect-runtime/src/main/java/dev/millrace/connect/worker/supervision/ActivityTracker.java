@@ -98,7 +98,10 @@ final class ActivityTracker {
                 ? findings(run.thread().plan().name())
                 : List.of();
         findings.stream().filter(found -> found.code() == Code.FAILED_CHECK).forEach(problems::add);
-        List<String> warnings = problems.stream().map(Problem::toString).toList();
+        List<String> warnings = problems.stream()
+                .filter(problem -> !problem.note())
+                .map(Problem::toString)
+                .toList();
         warnedAt.keySet().retainAll(Set.copyOf(warnings));
         List<String> waitsFor = List.of();
         JobFigures job = null;

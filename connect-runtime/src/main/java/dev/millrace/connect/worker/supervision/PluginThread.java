@@ -4,6 +4,7 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.task.Warnings;
@@ -91,6 +92,14 @@ public abstract class PluginThread implements WarningCapture.Owner {
     public final void onWarning(String logger, Problem warning, @Nullable Throwable thrown) {
         warnings.add(logger, warning, thrown);
         ledger.warnings().add(logger, warning, thrown);
+    }
+
+    @Override
+    public final void onNoted(Problem note, Logger log) {
+        Problem shown = note.hide(KnownSecrets.OF_PROCESS::hide);
+        warnings.addNote(work.id().toString(), shown);
+        ledger.warnings().addNote(work.id().toString(), shown);
+        WarningCapture.Owner.super.onNoted(shown, log);
     }
 
     @Override

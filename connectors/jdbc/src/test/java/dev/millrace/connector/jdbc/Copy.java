@@ -8,6 +8,8 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.WarningListener;
 import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
 
 /** Copies from a source to a sink with the short form's settings. Each run starts both tasks, and its topics keep their records. */
 final class Copy implements AutoCloseable {
@@ -43,6 +46,18 @@ final class Copy implements AutoCloseable {
     private final boolean mixesTypes;
 
     Copy(String fromUrl, String toUrl) {
+        WarningListener.OF_THREAD.set(new WarningListener() {
+            @Override
+            public void onRaised(Problem warning, Logger log) {
+                log.warn("{}", warning);
+            }
+
+            /** A test that expects no warning expects no note either. */
+            @Override
+            public void onNoted(Problem note, Logger log) {
+                log.warn("note: {}", note);
+            }
+        });
         from = Jdbi.open(fromUrl);
         to = Jdbi.open(toUrl);
         source = new TestSource(
@@ -202,6 +217,7 @@ final class Copy implements AutoCloseable {
     public void close() {
         source.close();
         warnings.close();
+        WarningListener.OF_THREAD.remove();
         from.close();
         to.close();
     }

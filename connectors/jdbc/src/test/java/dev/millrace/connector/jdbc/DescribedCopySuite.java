@@ -108,11 +108,11 @@ abstract class DescribedCopySuite {
     }
 
     @Test
-    void a_mirror_that_follows_has_no_warning_of_what_it_leaves_out() {
+    void a_mirror_that_follows_has_only_a_note_of_what_it_leaves_out() {
         source(SHOP);
         copy.source.set("mirror.enable=true", "mirror.log=false");
 
-        assertThat(copy.read().warnings.lines()).isEmpty();
+        assertThat(copy.read().warnings.lines()).singleElement().asString().startsWith("note: Left out of the copy:");
     }
 
     private void assumeConstraints() {
@@ -168,7 +168,7 @@ abstract class DescribedCopySuite {
         assertThat(copy.warnings.lines())
                 .singleElement()
                 .asString()
-                .startsWith("Left out of the copy: view big_orders.");
+                .startsWith("note: Left out of the copy:\nview big_orders (to copy");
     }
 
     @ParameterizedTest
@@ -375,7 +375,7 @@ abstract class DescribedCopySuite {
         assertThat(copy.warnings.lines())
                 .singleElement()
                 .asString()
-                .startsWith("Left out in the target: foreign key to_parent (");
+                .startsWith("note: Left out in the target:\nforeign key to_parent (");
     }
 
     @Test
@@ -404,7 +404,7 @@ abstract class DescribedCopySuite {
                 .filteredOn(line -> line.contains("in the target"))
                 .isEqualTo(
                         kind == TestDatabase.DUCKDB
-                                ? List.of("Left out in the target: index orders_by_total.")
+                                ? List.of("note: Left out in the target:\nindex orders_by_total")
                                 : List.of());
     }
 
@@ -418,7 +418,7 @@ abstract class DescribedCopySuite {
         copy.run();
 
         assertThat(rows("select id from customers order by id")).containsExactly("1", "2", "9");
-        assertThat(copy.warnings.lines()).anyMatch(line -> line.startsWith("Left out in the target: unique"));
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.startsWith("note: Left out in the target:\nunique"));
 
         target("delete from customers where id = 2;\ndelete from orders where customer = 2");
         copy.write();

@@ -81,7 +81,7 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
         assertThat(rows("select * from t")).containsExactly("1 2 3");
         assertThat(copy.warnings.lines())
                 .containsExactly(
-                        "Left out of the copy: function twice; expression of generated column t.w; default of t.v; index doubled; check even.");
+                        "note: Left out of the copy:\nfunction twice\nexpression of generated column t.w\ndefault of t.v\nindex doubled\ncheck even");
     }
 
     @Test
@@ -212,7 +212,7 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
 
         assertThat(rows("select name from pragma_table_info('t') where dflt_value is not null"))
                 .containsExactly("c", "d");
-        assertThat(copy.warnings.lines()).containsExactly("Left out in the target: default of t.a, t.b.");
+        assertThat(copy.warnings.lines()).containsExactly("note: Left out in the target:\ndefault of t.a, t.b");
     }
 
     @Test

@@ -1,6 +1,9 @@
 package dev.millrace.rows.contract.problem;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The kind of a problem. Codes name no connector, and each has a section in {@code docs/problems.md}. */
@@ -47,6 +50,14 @@ public enum Code {
     /** Returns a problem of this kind, from a {@linkplain Text#format template}. */
     public Problem of(String template, @Nullable Object... values) {
         return Problem.of(this, Text.format(template, values));
+    }
+
+    /** Returns a remark that needs no action. It replaces its task's earlier note with the same heading. */
+    public Problem note(String heading, List<String> items) {
+        String lines = Stream.concat(Stream.of(heading), items.stream())
+                .map(line -> line.replaceAll("\\R", " "))
+                .collect(Collectors.joining("\n"));
+        return new Problem(this, null, true, Text.of(lines), true);
     }
 
     public ProblemException error(String template, @Nullable Object... values) {

@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
  * @param subject the thing concerned; null for the whole connector
  * @param warning whether the work goes on
  * @param text the cause, and then the remedy
+ * @param note whether it is a remark that needs no action. Its text is a heading, and then a line for each item
  */
-public record Problem(Code code, @Nullable Term subject, boolean warning, Text text) {
+public record Problem(Code code, @Nullable Term subject, boolean warning, Text text, boolean note) {
     private static final Set<Term.Kind> SUBJECTS = Set.of(Term.Kind.TABLE, Term.Kind.COLUMN, Term.Kind.ROW);
     private static final int CAUSES_MAX = 32;
 
@@ -28,6 +29,10 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
     public Problem {
         Objects.requireNonNull(text);
         code = Objects.requireNonNullElse(code, Code.OTHER); // A later release may have more codes.
+    }
+
+    public Problem(Code code, @Nullable Term subject, boolean warning, Text text) {
+        this(code, subject, warning, text, false);
     }
 
     /** Returns an error about the first table or row of its cause, or else its first column. {@link Text#of} joins the parts. */
@@ -54,16 +59,16 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
     }
 
     public Problem about(Term thing) {
-        return new Problem(code, thing, warning, text);
+        return new Problem(code, thing, warning, text, note);
     }
 
     /** Gives a code to a problem that has none but {@link Code#OTHER}. */
     public Problem orCode(Code known) {
-        return new Problem(code == Code.OTHER ? known : code, subject, warning, text);
+        return new Problem(code == Code.OTHER ? known : code, subject, warning, text, note);
     }
 
     public Problem withText(@Nullable Object... parts) {
-        return new Problem(code, subject, warning, Text.of(parts));
+        return new Problem(code, subject, warning, Text.of(parts), note);
     }
 
     /** Applies a change to the whole message, and keeps the terms that {@link Text#within} finds in the result. */
@@ -74,11 +79,11 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
     /** Like {@link #edit}, and drops a subject that has a secret. */
     public Problem hide(UnaryOperator<String> secrets) {
         boolean isSafe = subject == null || secrets.apply(subject.text()).equals(subject.text());
-        return new Problem(code, isSafe ? subject : null, warning, text).edit(secrets);
+        return new Problem(code, isSafe ? subject : null, warning, text, note).edit(secrets);
     }
 
     public Problem asWarning() {
-        return new Problem(code, subject, true, text);
+        return new Problem(code, subject, true, text, note);
     }
 
     public boolean isWarning() {
@@ -116,13 +121,17 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         return exception.apply(toString(), new ProblemException(this));
     }
 
-    /** Shows this as a warning of the connector or task whose thread calls, and logs it in the name of the calling class. */
+    /** Shows this as a warning or note of the connector or task whose thread calls, and logs it in the name of the calling class. */
     public void raise() {
         String caller = StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
                 .filter(name -> !name.startsWith(Problem.class.getPackageName()) && !name.startsWith("java."))
                 .findFirst()
                 .orElse(""));
-        WarningListener.OF_THREAD.get().onRaised(asWarning(), LoggerFactory.getLogger(caller));
+        if (note) {
+            WarningListener.OF_THREAD.get().onNoted(this, LoggerFactory.getLogger(caller));
+        } else {
+            WarningListener.OF_THREAD.get().onRaised(asWarning(), LoggerFactory.getLogger(caller));
+        }
     }
 
     /** Ends the warnings with this code and subject that the calling connector or task has raised. */

@@ -15,5 +15,9 @@ public interface WarningListener {
     /** @param log that of the class that warns */
     void onRaised(Problem warning, Logger log);
 
+    default void onNoted(Problem note, Logger log) {
+        log.info("{}", note.toString().replaceFirst("\n", " ").replace("\n", "; "));
+    }
+
     default void onWithdrawn(Problem warning) {}
 }

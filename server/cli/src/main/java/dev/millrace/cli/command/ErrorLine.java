@@ -77,6 +77,7 @@ public final class ErrorLine {
     public static void printReadMore(PrintWriter err, List<Problem> problems) {
         if (Boolean.getBoolean("millrace.terminal")) {
             Stream<String> ofCodes = problems.stream()
+                    .filter(problem -> !problem.note())
                     .map(Problem::code)
                     .filter(code -> code != Code.OTHER)
                     .map(Code::placeInManual);

@@ -6,6 +6,7 @@ import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
+import dev.millrace.cli.progress.NoteText;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
@@ -169,6 +170,7 @@ public record DeploymentDescription(String deployment, List<Part> parts, List<Ta
         lines.addAll(table.lines());
         lines.addAll(new TableVerdicts(tables).lines());
         parts.forEach(part -> lines.addAll(MirrorText.lines(part.name(), part.mirror())));
+        parts.forEach(part -> lines.addAll(NoteText.paragraph(part.name(), part.problems().stream())));
         lines.addAll(errors);
         return lines;
     }

@@ -4,6 +4,7 @@ import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
+import dev.millrace.cli.progress.NoteText;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
@@ -70,6 +71,9 @@ public record Description(
                         header.stream().map(column -> cell(part, column)).toList()));
         lines.addAll(table.lines());
         lines.addAll(MirrorText.lines(name, MirrorText.read(details)));
+        if (details != null) {
+            lines.addAll(NoteText.paragraph("", details.presentProblems()));
+        }
         for (Status.Part part : status.parts()) {
             List<String> failures = failures(part, traces);
             List<String> notes = new ArrayList<>(condition(part)

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
+import dev.millrace.cli.progress.NoteText;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +79,14 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
             }
             Thread.sleep(POLL_MS);
         }
+    }
+
+    /** Returns the notes that a connector has made so far. */
+    public List<String> notes(String connector) {
+        return NoteText.paragraph(
+                connector, new Connectors(client).details(connector).stream().flatMap(answer -> RestClient.as(
+                                answer, StatusDetails.class)
+                        .presentProblems()));
     }
 
     private Observed worded(Observed outcome) {

@@ -1,5 +1,6 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.cli.progress.NoteText;
 import dev.millrace.cli.progress.ProgressBar;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.pipeline.graph.Account;
@@ -21,6 +22,7 @@ final class RunDisplay {
     private static final long WARNINGS_AFTER_MS = 20_000;
 
     private final Console console;
+    private final NoteText notes = new NoteText();
     private final List<LiveView> views;
     private final long startedMs;
     private final boolean finite;
@@ -44,6 +46,10 @@ final class RunDisplay {
         views.forEach(view -> view.lines(written, nowMs).forEach(console::line));
         if (!finite || showsWarnings(nowMs)) {
             accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
+        }
+        if (!finite) {
+            accounts.forEach(
+                    part -> notes.lines(part.name(), part.problems().stream()).forEach(console::line));
         }
         showChanges(progress.troubles());
         boolean onlyBuilds =

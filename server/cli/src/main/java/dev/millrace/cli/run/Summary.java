@@ -1,6 +1,7 @@
 package dev.millrace.cli.run;
 
 import dev.millrace.cli.deploy.TableVerdicts;
+import dev.millrace.cli.progress.NoteText;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
@@ -29,6 +30,8 @@ final class Summary {
         List<String> lines = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         if (report.through()) {
+            // A run without an end has shown them as they came.
+            report.parts().forEach(part -> lines.addAll(NoteText.paragraph(part.name(), part.problems().stream())));
             for (Pipeline.View view :
                     pipeline.show().stream().filter(Pipeline.View::printed).toList()) {
                 try {

@@ -1,5 +1,6 @@
 package dev.millrace.cli.starter;
 
+import dev.millrace.cli.progress.NoteText;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
@@ -18,6 +19,9 @@ public final class CopySummary {
         lines.add(outcome(report, mirrors));
         report.parts().forEach(part -> part.warnings().forEach(warning -> lines.add("  warning: " + warning)));
         lines.add("  data in " + report.data());
+        if (report.through()) { // A copy that follows has shown them as they came.
+            lines.addAll(NoteText.paragraph("", report.parts().stream().flatMap(part -> part.problems().stream())));
+        }
         lines.replaceAll(TerminalText::line);
         return lines;
     }

@@ -1,16 +1,17 @@
 package dev.millrace.connector.jdbc.definition;
 
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects what a copy leaves out, for one line. */
+/** Collects what a copy leaves out, for a note with a line for each kind. */
 public final class Omissions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Omissions.class);
@@ -19,33 +20,35 @@ public final class Omissions {
 
     private final Map<String, Set<String>> byKind = new LinkedHashMap<>();
 
+    private boolean hasNew;
+
     /** @param kind in the singular */
     public void add(String kind, String name) {
-        byKind.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
+        hasNew |= byKind.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
     }
 
-    public boolean has(String kind) {
-        return byKind.containsKey(kind);
-    }
-
-    /** Returns the list and forgets it; null if it is empty. A long list names fewer of each kind, and the log has all. */
-    public @Nullable String take() {
-        String all = text(Integer.MAX_VALUE);
-        String text = all;
-        for (int names = NAMES_MAX; names > 0 && text.length() > LENGTH_MAX; names /= 2) {
-            text = text(names);
+    /** Raises a note with all omissions, if some are new. A long list names fewer of each kind, and the log has all. */
+    public void report(String heading) {
+        if (!hasNew) {
+            return;
         }
-        if (!text.equals(all)) {
-            LOG.info("left out: {}", all);
+        hasNew = false;
+        List<String> all = lines(Integer.MAX_VALUE);
+        List<String> lines = all;
+        for (int names = NAMES_MAX; names > 0 && String.join("\n", lines).length() > LENGTH_MAX; names /= 2) {
+            lines = lines(names);
         }
-        byKind.clear();
-        return text.isEmpty() ? null : text;
+        if (!lines.equals(all)) {
+            LOG.info("left out: {}", String.join("; ", all));
+        }
+        Code.LEFT_OUT.note(heading, lines).raise();
     }
 
-    private String text(int namesMax) {
+    private List<String> lines(int namesMax) {
         return byKind.entrySet().stream()
-                .map(kind -> kind.getKey() + " " + listed(kind.getValue(), namesMax))
-                .collect(Collectors.joining("; "));
+                .map(kind -> kind.getKey() + " " + listed(kind.getValue(), namesMax)
+                        + (kind.getKey().endsWith("view") ? " (to copy a view's rows, name it among the tables)" : ""))
+                .toList();
     }
 
     private static String listed(Set<String> names, int max) {

@@ -8,7 +8,6 @@ import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
-import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -200,19 +199,7 @@ final class TableDefinitions {
         return schema.isEmpty() ? table.table() : schema + "." + table.table();
     }
 
-    /** Lists what was left out since the last call. A mirror that follows only logs it, since its warnings stay in its status. */
     void report() {
-        boolean hasViews = omissions.has("view") || omissions.has("materialized view");
-        String list = omissions.take();
-        if (list != null
-                && config.isMirror
-                && MirrorSchedule.of(config.originalsStrings()).follows()) {
-            LOG.info("Left out of the copy: {}.", list);
-        } else if (list != null) {
-            Code.LEFT_OUT.warn(
-                    "Left out of the copy: {}.{}",
-                    list,
-                    hasViews ? " To copy a view's rows, name it among the tables." : "");
-        }
+        omissions.report("Left out of the copy:");
     }
 }

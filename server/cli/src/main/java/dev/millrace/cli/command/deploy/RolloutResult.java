@@ -50,9 +50,14 @@ final class RolloutResult {
             throws InterruptedException {
         List<Diagnostic> problems = new ArrayList<>(report.problems());
         List<StatusWatch.Observed> observed = List.of();
+        List<String> notes = new ArrayList<>();
         if (!dryRun && !report.failed()) {
             try {
                 observed = await(report, watch);
+                report.changes().stream()
+                        .filter(change -> change.action() == Change.Action.CREATE
+                                && !watch.timeout().isZero())
+                        .forEach(created -> notes.addAll(watch.notes(created.connector())));
             } catch (RestException e) {
                 problems.add(Diagnostic.error("", "", "the connectors' states are unknown: " + e.getMessage()));
             }
@@ -62,6 +67,7 @@ final class RolloutResult {
         List<String> lines = new ArrayList<>(ChangeText.of(report, dryRun, recomputed != null));
         lines.addAll(recomputed == null ? List.of() : recomputed.lines());
         observed.forEach(connector -> lines.addAll(connector.lines()));
+        lines.addAll(notes);
         findings.forEach(finding -> lines.add(finding.text()));
         boolean reached = observed.stream().allMatch(StatusWatch.Observed::reached);
         if (!reached) {

@@ -5,11 +5,9 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.Constraint;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +38,6 @@ public final class Completion {
     private final Engine engine;
     private final TableNotes notes;
     private final Omissions omissions = new Omissions();
-    private final Set<String> warnings = new HashSet<>();
 
     private final Sequences sequences;
 
@@ -145,10 +142,7 @@ public final class Completion {
     }
 
     private void reportOmissions() {
-        String list = omissions.take();
-        if (list != null && warnings.add(list)) {
-            Code.LEFT_OUT.warn("Left out in the target: {}.", list);
-        }
+        omissions.report("Left out in the target:");
     }
 
     private boolean hasWork(TableNote note) {
