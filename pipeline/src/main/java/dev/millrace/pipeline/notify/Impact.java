@@ -31,7 +31,7 @@ record Impact(Verdict verdict, Code code, List<String> tables, int count) {
     static Map<String, Impact> byPart(List<TableVerdict> tables, Set<String> parts) {
         Map<String, Impact> impacts = new HashMap<>();
         tables.stream()
-                .filter(TableVerdict::trouble)
+                .filter(table -> table.trouble() && causeOf(table).code() != Code.LOW_DISK)
                 .collect(Collectors.groupingBy(table ->
                         parts.contains(causeOf(table).part()) ? causeOf(table).part() : table.part()))
                 .forEach((part, own) -> impacts.put(part, of(own)));

@@ -45,6 +45,9 @@ record Message(String text, String pipeline, List<Entry> events) {
     }
 
     private static String sentence(Event event) {
+        if (event.part().equals(Sight.DISK)) {
+            return event.kind() == Event.Kind.FAILING ? "A node's disk is short of space" : "The disks have room again";
+        }
         return switch (event.kind()) {
             case FAILING -> code(event.part()) + fault(event.impact());
             case BEHIND -> code(event.part()) + " is falling behind";

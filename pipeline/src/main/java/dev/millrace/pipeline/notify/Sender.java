@@ -145,6 +145,9 @@ final class Sender {
     }
 
     private void save() {
+        if (worker.worker().disks().trouble().isPresent()) {
+            return; // Each write would hold up the messages until its timeout.
+        }
         for (String name : List.copyOf(unsaved)) {
             stored.set(name, outboxes.get(name));
             unsaved.remove(name);

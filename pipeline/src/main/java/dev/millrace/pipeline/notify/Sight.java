@@ -12,6 +12,7 @@ import dev.millrace.pipeline.verdict.Verdict;
 import dev.millrace.rows.contract.LogStatus.Phase;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -29,6 +30,9 @@ record Sight(State state, long backlog, @Nullable Impact impact) {
     private static final long LAG_MAX = 10_000;
 
     private static final long DELAY_MS_MAX = 60_000;
+
+    /** The brokers' disks count as a part, so that a warning about them hides no later failure of a sink. */
+    static final String DISK = "the disk";
 
     enum State {
         WORKING,
@@ -56,7 +60,7 @@ record Sight(State state, long backlog, @Nullable Impact impact) {
         return new Sight(found.verdict() == Verdict.INCOMPLETE ? State.FAILED : State.BLOCKED, backlog, found);
     }
 
-    /** Looks at those of the connectors that exist. Reads only the worker's memory. */
+    /** Looks at those of the connectors that exist, and at the disk. Reads only the worker's memory. */
     static Map<String, Sight> of(RunningWorker worker, Collection<String> connectors) {
         PlanImage image = worker.storage().plan().image();
         Map<String, Sight> sights = new TreeMap<>();
@@ -71,7 +75,14 @@ record Sight(State state, long backlog, @Nullable Impact impact) {
                                 backlog(details, worker.statuses().mirror(name))));
             }
         }
+        sights.put(
+                DISK, worker.disks().problem().map(disk -> ofDisk(disk.code())).orElse(new Sight(State.WORKING, 0)));
         return sights;
+    }
+
+    private static Sight ofDisk(Code code) {
+        Verdict verdict = code == Code.FULL_DISK ? Verdict.STOPPED : Verdict.CURRENT;
+        return new Sight(State.BLOCKED, 0, new Impact(verdict, code, List.of(), 0));
     }
 
     private static State state(ConnectorPlan plan, StatusDetails details) {

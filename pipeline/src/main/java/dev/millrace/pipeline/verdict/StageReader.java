@@ -103,11 +103,11 @@ record StageReader(
     private @Nullable Cause state() {
         Trouble trouble = details.trouble();
         if (trouble != null) {
-            boolean waits = details.type() == ConnectorType.JOB && RestartPolicy.awaitsInput(trouble.problem());
+            
             return cause(
                     Verdict.STOPPED,
                     trouble.problem().code(),
-                    waits ? "waits for a table or column that its source has lost" : "is " + trouble.stateAndTime());
+                    words(trouble));
         }
         if (details.parts().anyMatch(part -> part.state() == RunState.FAILED)) {
             return cause(Verdict.STOPPED, Code.OTHER, "has failed");
@@ -129,7 +129,14 @@ record StageReader(
                 : cause(Verdict.BEHIND, null, "is " + (nowMs - asOf) / 1_000 + " s behind its input");
     }
 
-    private boolean hasStarted() {
+    private String words(Trouble trouble) {
+if (details.type() == ConnectorType.JOB && RestartPolicy.awaitsInput(trouble.problem())) {
+return "waits for a table or column that its source has lost";
+}
+return "is " + (trouble.problem().code() == Code.FULL_DISK ? trouble.line() : trouble.stateAndTime());
+}
+
+private boolean hasStarted() {
         return details.tasks().size() >= plan.tasks().size()
                 && details.parts().allMatch(part -> {
                     Activity.Job job = part.activity().job();

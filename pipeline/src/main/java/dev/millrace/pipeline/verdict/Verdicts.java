@@ -92,8 +92,9 @@ public final class Verdicts {
                     .flatMap(name -> Stream.ofNullable(stages.get(name)))
                     .toList();
             if (!own.isEmpty()) {
-                verdicts.add(PipelineVerdict.of(
-                        deployment.name(), judge.tablesOf(own, staleMs == null ? 0 : nowMs - staleMs)));
+                var verdict = PipelineVerdict.of(
+                        deployment.name(), judge.tablesOf(own, staleMs == null ? 0 : nowMs - staleMs));
+verdicts.add(LowDisk.addTo(verdict, own.get(0).name(), worker.disks().problem().orElse(null)));
             }
         }
         return verdicts;
