@@ -225,8 +225,13 @@ class TroublesIT {
     }
 
     private void startServer() throws IOException {
+        startServer("");
+    }
+
+    private void startServer(String wrapper) throws IOException {
         server = terminal.start(
-                "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners=" + worker);
+                wrapper + "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners="
+                        + worker);
         await().ignoreExceptions().until(() -> get("/connectors").startsWith("["));
     }
 
@@ -294,6 +299,24 @@ class TroublesIT {
 
         awaitCurrent(pipeline, 100);
         assertThat(pipeline.millrace("get --exit-code", 0)).contains("All tables are read again");
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_full_disk() throws IOException {
+        server.stop();
+        // Only the server sees this file system, and it ends with the server.
+        startServer("unshare -rm sh -c 'mount -t tmpfs -o size=200m none data && exec \"$@\"' - ");
+        String filler = "/proc/" + server.process().pid() + "/cwd/data/filler";
+
+        check(List.of(new Trouble(
+                "full",
+                NONE,
+                "",
+                p -> terminal.start("dd if=/dev/zero bs=1M count=200 of=" + filler)
+                        .output(1),
+                p -> terminal.run("rm " + filler),
+                new Sign("@_sales", "stopped", "@-@_shop", "FULL_DISK", "is full", false))));
     }
 
     private void check(List<Trouble> troubles) throws IOException {
@@ -365,7 +388,7 @@ class TroublesIT {
         assertThat(pipeline.millrace("describe @", 0))
                 .containsPattern(pipeline.named(sign.table + " +@-(report|checks) +" + sign.verdict))
                 .containsPattern(pipeline.named("shop.notes +@-report +" + (sign.isAlone ? "current" : sign.verdict)));
-        assertThat(pipeline.millrace("verify @", 1)).containsPattern("is not verified|has \\d+ difference");
+        assertThat(pipeline.millrace("verify @", 1)).containsPattern("is not verified|is full|has \\d+ difference");
     }
 
     private List<String> series(TroubledPipeline pipeline) throws IOException {

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.notify;
 
 import dev.millrace.pipeline.notify.Event.Kind;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -64,12 +65,23 @@ final class Alerts {
             Event last = before.last()
                     .getOrDefault(part.getKey(), new Event(part.getKey(), Kind.RECOVERED, nowMs - RELAPSE_MS, 0));
             Kind kind = kind(part.getValue(), last, nowMs);
-            if (kind != last.kind()) {
+            if (kind != last.kind() || hasFurtherCheck(part.getValue().sight, last, nowMs)) {
                 Impact impact = kind == Kind.FAILING ? part.getValue().sight.impact() : null;
                 after = after.with(new Event(part.getKey(), kind, nowMs, relapses(last, nowMs), impact));
             }
         }
         return after;
+    }
+
+    /** All checks share one part, and one that fails for weeks must not hide the next. */
+    private static boolean hasFurtherCheck(Sight sight, Event last, long nowMs) {
+        Impact present = sight.impact();
+        Impact told = last.impact();
+        return present != null
+                && told != null
+                && present.code() == Code.FAILED_CHECK
+                && !told.tables().containsAll(present.tables())
+                && nowMs - last.atMs() >= SETTLE_MS;
     }
 
     private static Kind kind(Course course, Event last, long nowMs) {

@@ -14,8 +14,9 @@ final class LowDisk {
         if (disk == null || disk.code() != Code.LOW_DISK) {
             return pipeline;
         }
-        List<TableVerdict> tables =
-                pipeline.tables().isEmpty() ? List.of(TableVerdict.of(part, null, null, null, null)) : pipeline.tables();
+        List<TableVerdict> tables = pipeline.tables().isEmpty()
+                ? List.of(TableVerdict.of(part, null, null, null, null))
+                : pipeline.tables();
         return PipelineVerdict.of(
                 pipeline.name(),
                 tables.stream().map(table -> addTo(table, disk)).toList());

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the causes in the status of one part. No clock and no I/O.
  *
  * @param mirror null unless it is one
- * @param isLoading whether it is a source with an end that it has yet to reach
+ * @param isLoading whether it is a source with an end that it has yet to reach, or a mirror that has yet to find its tables
  */
 record StageReader(
         ConnectorPlan plan, StatusDetails details, @Nullable MirrorFigures mirror, boolean isLoading, long nowMs) {
@@ -103,11 +103,8 @@ record StageReader(
     private @Nullable Cause state() {
         Trouble trouble = details.trouble();
         if (trouble != null) {
-            
-            return cause(
-                    Verdict.STOPPED,
-                    trouble.problem().code(),
-                    words(trouble));
+
+            return cause(Verdict.STOPPED, trouble.problem().code(), words(trouble));
         }
         if (details.parts().anyMatch(part -> part.state() == RunState.FAILED)) {
             return cause(Verdict.STOPPED, Code.OTHER, "has failed");
@@ -130,13 +127,13 @@ record StageReader(
     }
 
     private String words(Trouble trouble) {
-if (details.type() == ConnectorType.JOB && RestartPolicy.awaitsInput(trouble.problem())) {
-return "waits for a table or column that its source has lost";
-}
-return "is " + (trouble.problem().code() == Code.FULL_DISK ? trouble.line() : trouble.stateAndTime());
-}
+        if (details.type() == ConnectorType.JOB && RestartPolicy.awaitsInput(trouble.problem())) {
+            return "waits for a table or column that its source has lost";
+        }
+        return "is " + (trouble.problem().code() == Code.FULL_DISK ? trouble.line() : trouble.stateAndTime());
+    }
 
-private boolean hasStarted() {
+    private boolean hasStarted() {
         return details.tasks().size() >= plan.tasks().size()
                 && details.parts().allMatch(part -> {
                     Activity.Job job = part.activity().job();

@@ -94,7 +94,8 @@ public final class Verdicts {
             if (!own.isEmpty()) {
                 var verdict = PipelineVerdict.of(
                         deployment.name(), judge.tablesOf(own, staleMs == null ? 0 : nowMs - staleMs));
-verdicts.add(LowDisk.addTo(verdict, own.get(0).name(), worker.disks().problem().orElse(null)));
+                verdicts.add(LowDisk.addTo(
+                        verdict, own.get(0).name(), worker.disks().problem().orElse(null)));
             }
         }
         return verdicts;
@@ -148,9 +149,10 @@ verdicts.add(LowDisk.addTo(verdict, own.get(0).name(), worker.disks().problem().
                 lost.contains(topic) && (reader == null || !reader.topics().contains(topic)));
         MirrorFigures mirror = worker.statuses().mirror(name);
         boolean isLoading = part.type() == ConnectorType.SOURCE
-                && mirror == null
                 && worker.startOrder().isBehind(name)
-                && worker.plugins().has(part.config(), Trait.STORED);
+                && (mirror == null
+                        ? worker.plugins().has(part.config(), Trait.STORED)
+                        : mirror.phases().isEmpty());
         return new StageReader(plan, worker.statuses().details(plan, part.type()), mirror, isLoading, nowMs)
                 .read(inputs, outputs, wanted(lostBy(part)), atEnd.get(name));
     }

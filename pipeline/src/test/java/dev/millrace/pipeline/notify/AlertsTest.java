@@ -3,6 +3,8 @@ package dev.millrace.pipeline.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.notify.Sight.State;
+import dev.millrace.pipeline.verdict.Verdict;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -103,5 +105,29 @@ class AlertsTest {
         assertThat(Message.of("*shop*", Collections.nCopies(200, event)).text())
                 .startsWith("Millrace pipeline `?shop?`, after 188 earlier events:\n`???here???all ?a??http:??b?x")
                 .hasSizeLessThan(4_000);
+    }
+
+    @Test
+    void a_failing_check_does_not_hide_the_next() {
+        Outbox posted = Outbox.EMPTY;
+        List<String> told = new ArrayList<>();
+        long nowMs = 0;
+        for (String checks : List.of("a", "a", "a", "a b", "b", "a b")) {
+            nowMs += Alerts.SETTLE_MS;
+            List<String> failing = List.of(checks.split(" "));
+            alerts.onLook(
+                    Map.of(
+                            "checks",
+                            new Sight(State.WORKING, 0)
+                                    .with(new Impact(Verdict.FAILING, Code.FAILED_CHECK, failing, failing.size()))),
+                    nowMs);
+            posted = alerts.decide(posted, nowMs);
+            Event last = posted.last().get("checks");
+            if (last != null && last.atMs() == nowMs) {
+                told.add(String.join(" ", last.impact().tables()));
+            }
+        }
+
+        assertThat(told).containsExactly("a", "a b");
     }
 }

@@ -14,7 +14,8 @@ class LowDiskTest {
     void tables_keep_their_verdicts_and_their_own_troubles() {
         var letters = new Cause(Verdict.INCOMPLETE, "dw", Code.DEAD_LETTERS, "1 row is set aside");
         var pipeline = PipelineVerdict.of(
-                "shop", List.of(TableVerdict.of("dw", "a", null, null, null), TableVerdict.of("dw", "b", letters, null, null)));
+                "shop",
+                List.of(TableVerdict.of("dw", "a", null, null, null), TableVerdict.of("dw", "b", letters, null, null)));
 
         assertThat(LowDisk.addTo(pipeline, "dw", LOW).tables())
                 .map(TableVerdict::cause)

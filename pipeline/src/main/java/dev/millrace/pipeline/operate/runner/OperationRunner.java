@@ -10,6 +10,7 @@ import dev.millrace.pipeline.operate.purge.Purge;
 import dev.millrace.pipeline.operate.recompute.Recompute;
 import dev.millrace.pipeline.operate.reload.Reload;
 import dev.millrace.pipeline.operate.verify.Verify;
+import dev.millrace.rows.contract.problem.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -66,6 +67,14 @@ public final class OperationRunner implements Operations, AutoCloseable {
     /** The result has no values of records. */
     @Override
     public OperationState start(OperationRequest request) {
+        // The claim could not be stored. A purge may try, since it frees space.
+        worker.worker()
+                .disks()
+                .trouble()
+                .filter(full -> request.action() != OperationRequest.Action.PURGE)
+                .ifPresent(full -> {
+                    throw new RequestRefusedException(507, full.cause()).as(Code.FULL_DISK);
+                });
         String pipeline = pipelineOf(request.name());
 
         String id = Inquiry.newId(worker.worker());

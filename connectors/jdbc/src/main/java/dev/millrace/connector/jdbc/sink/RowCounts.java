@@ -18,8 +18,8 @@ final class RowCounts {
     private static final long WITHOUT_ESTIMATE_MAX = 1_000_000;
 
     private static final MathContext ESTIMATE_DIGITS = new MathContext(2);
-    private static final long ROUND_MS_MAX = 50;
-    private static final int PAUSE_PER_WORK = 100;
+    private static final long ROUND_MS_MAX = 100;
+    private static final int PAUSE_PER_WORK = 50;
     private static final long PAUSE_MS_MAX = 20_000;
     private static final long ESTIMATE_AGE_MS_MAX = 120_000;
 

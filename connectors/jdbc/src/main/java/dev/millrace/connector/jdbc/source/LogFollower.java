@@ -80,7 +80,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private boolean isLoaded;
     private boolean isConsistent;
     private boolean hasCaughtUp;
-private boolean hasWarnedOfEarlyValues;
+    private boolean hasWarnedOfEarlyValues;
     private long wholeAtMs;
     private long sentAtMs;
     private long checkAtMs;
@@ -278,16 +278,17 @@ private boolean hasWarnedOfEarlyValues;
     }
 
     private boolean endsGroup(LogEvent.Commit commit, long nowMs) {
-boolean isOverdue = !commit.isExact() && nowMs - wholeAtMs > INEXACT_MS;
-if (isOverdue && !hasWarnedOfEarlyValues) {
-hasWarnedOfEarlyValues = true;
-Code.INCOMPLETE_TARGET.warn("Readers may see a generated or long value before the rest of its transaction, since the log lacks it and its row changes without a pause;"
- + " give a table without generated columns REPLICA IDENTITY FULL.");
-}
-return commit.isExact() || isOverdue;
-}
+        boolean isOverdue = !commit.isExact() && nowMs - wholeAtMs > INEXACT_MS;
+        if (isOverdue && !hasWarnedOfEarlyValues) {
+            hasWarnedOfEarlyValues = true;
+            Code.INCOMPLETE_TARGET.warn(
+                    "Readers may see a generated or long value before the rest of its transaction, since the log lacks it and its row changes without a pause;"
+                            + " give a table without generated columns REPLICA IDENTITY FULL.");
+        }
+        return commit.isExact() || isOverdue;
+    }
 
-/** Returns the table of a change; null if the change is left out. */
+    /** Returns the table of a change; null if the change is left out. */
     private @Nullable MirroredTable changed(TableName name, long nowMs) {
         MirroredTable table = tables.get(name);
         if (table == null || table.state == State.MUTED) {
