@@ -90,13 +90,18 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         return warning;
     }
 
-    /** This and the next two methods are named so that JSON has them as fields. */
+    /** This and the next three methods are named so that JSON has them as fields. */
     public boolean isTransient() {
         return code.isTransient();
     }
 
     public String getCause() {
         return new Text(text.terms().stream().takeWhile(Problem::isOfCause).toList()).toString();
+    }
+
+    /** Returns the heading and the items of a note; nothing for another problem. */
+    public String[] getLines() {
+        return note ? toString().split("\n", -1) : new String[0];
     }
 
     /** Returns an empty text if the problem names none. */

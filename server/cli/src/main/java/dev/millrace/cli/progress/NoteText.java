@@ -25,7 +25,7 @@ public final class NoteText {
     public List<String> lines(String part, Stream<Problem> problems) {
         Map<String, List<String>> byHeading = new LinkedHashMap<>();
         problems.filter(Problem::note).forEach(note -> {
-            String[] own = note.toString().split("\n", -1);
+            String[] own = note.getLines();
             String heading = "note: " + (part.isEmpty() ? "" : part + ": ") + own[0];
             for (int i = 0; i < own.length; i++) {
                 if (shown.add(List.of(heading, own[i]))) {

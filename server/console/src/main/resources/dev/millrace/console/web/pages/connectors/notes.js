@@ -5,7 +5,7 @@ import { html, Section } from '../../ui/index.js';
  * @param {{parts: import('./shared.js').Part[]}} props
  */
 export function Notes({ parts }) {
-  const notes = parts.flatMap(part => part.activity.problems).filter(problem => problem.note).map(note => note.cause.split('\n'));
+  const notes = parts.flatMap(part => part.activity.problems).filter(problem => problem.note).map(note => note.lines);
   return notes.length > 0 && html`
     <${Section} title="Notes" hint="They need no action">
       ${[...Map.groupBy(notes, ([heading]) => heading)].map(([heading, alike]) => html`

@@ -31,7 +31,7 @@ await loadStyles(import.meta.resolve('./connectors.css'));
  *   flow: {records: Numeric, records_per_second: Numeric, failed_records: Numeric, lag: Numeric | null, last_error: string | null},
  *   restarts: number, next_restart_at: number | null, blocked_since: number | null, warnings: string[], waits_for: string[],
  *   warned_at: number[], trouble: {state: string, cause: string, since: number, problem: {code: string}} | null,
- *   problems: {code: string, cause: string, note: boolean}[], mirror?: import('./mirror.js').Mirror,
+ *   problems: {code: string, note: boolean, lines: string[]}[], mirror?: import('./mirror.js').Mirror,
  *   job?: {phase: string, missing_topics: string[], produced: Numeric, dropped: Record<'late' | 'unmatched' | 'invalid', Numeric>}}} activity
  */
 /**
