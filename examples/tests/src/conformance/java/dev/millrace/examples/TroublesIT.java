@@ -60,6 +60,7 @@ class TroublesIT {
     private static final String TOLERANT = "errors: {tolerance: all}";
     private static final String CAP =
             "CREATE TRIGGER cap BEFORE UPDATE ON @_sales BEGIN SELECT raise(ABORT, 'too much'); END";
+    private static final String DROP_SLOT = "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots";
     private static final String DIVISION_BY_ZERO = "UPDATE orders SET parts = 0 WHERE id = 1";
 
     private static final List<Trouble> SILENT = List.of(
@@ -281,7 +282,8 @@ class TroublesIT {
         pipeline.inSource("INSERT INTO orders VALUES (3, 'SE', 5, 1)");
         awaitCurrent(pipeline, 35);
         server.stop();
-        pipeline.inSource("DELETE FROM orders WHERE id = 3");
+        // Else the slot might still have both changes.
+        pipeline.inSource("DELETE FROM orders WHERE id = 3", DROP_SLOT);
         terminal.run("mv data lost");
         terminal.run("mv backup data");
         startServer();
@@ -294,7 +296,7 @@ class TroublesIT {
         awaitCurrent(pipeline, 30);
 
         server.stop();
-        pipeline.sell().inSource("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots");
+        pipeline.sell().inSource(DROP_SLOT);
         startServer();
 
         awaitCurrent(pipeline, 100);

@@ -339,8 +339,15 @@ public final class Tables {
 
     /** Reads the known tables again. Returns whether one has changed, so that nothing known about them is valid. */
     public boolean haveChanged() {
-        return existing.entrySet().stream()
-                .anyMatch(known -> !Optional.of(known.getValue()).equals(read(known.getKey())));
+        boolean haveChanged = false;
+        for (Map.Entry<TableName, Catalog.Table> known : existing.entrySet()) {
+            Optional<Catalog.Table> present = read(known.getKey());
+            if (present.isEmpty()) {
+                described.onDropped(known.getValue().name());
+            }
+            haveChanged |= !Optional.of(known.getValue()).equals(present);
+        }
+        return haveChanged;
     }
 
     public Catalog.@Nullable Table find(TableName wanted) {

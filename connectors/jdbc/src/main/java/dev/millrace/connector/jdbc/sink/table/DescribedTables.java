@@ -14,6 +14,7 @@ import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.table.ColumnDefinition;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,7 @@ public final class DescribedTables {
     private final TableNotes notes;
     private final Rules rules;
     private final Set<String> topicsBegun;
+    private final Set<TableName> dropped = new HashSet<>();
     private final TablePlaces places;
     private final Completion completion;
     private final ColumnGrowth growth;
@@ -244,6 +246,11 @@ public final class DescribedTables {
                 : named.stream().anyMatch(TableNote::prepared);
     }
 
+    /** Notes that a table in use is gone. Its note may not know of its rows yet. */
+    public void onDropped(TableName table) {
+        dropped.add(table);
+    }
+
     /**
      * Creates a table.
      *
@@ -256,9 +263,9 @@ public final class DescribedTables {
         }
         DefinedTable defined = from.defined();
         TableNote old = notes.of(from.wanted());
-        if (old != null && old.filled() && statements.find(old.name()) == null) {
+        if (old != null && (dropped.remove(old.name()) || old.filled()) && statements.find(old.name()) == null) {
             Code.NEEDS_REPAIR.warn(
-                    "Table {} was dropped, and gets only the records that come next; for the earlier ones, start again from nothing (--fresh).",
+                    "Table {} was dropped, and gets only the records that come next; millrace verify --repair adds the earlier ones.",
                     Term.table(from.topic()).as(table.name().toString()));
         }
         List<String> parts = table.name().parts();
