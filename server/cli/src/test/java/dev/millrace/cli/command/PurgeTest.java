@@ -106,6 +106,7 @@ class PurgeTest {
         workers = TwoWorkers.start(folder);
         first = workers.first();
         admin = Admin.create(Map.of("bootstrap.servers", first.bootstrapServers()));
+        await().until(() -> names().contains("group connect-cluster"));
     }
 
     @AfterAll
