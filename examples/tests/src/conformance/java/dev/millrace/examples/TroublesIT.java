@@ -287,6 +287,7 @@ class TroublesIT {
         terminal.run("mv data lost");
         terminal.run("mv backup data");
         startServer();
+        pipeline.sell(); // A sink notices the loss of just one record only at the next.
     }
 
     @Test
