@@ -45,7 +45,7 @@ public final class Warnings {
         add(cut(warning.toString(), LENGTH_MAX), new Entry(kept.asWarning(), logger, ofOutage));
     }
 
-    /** Keeps a note without secrets, in place of the one that its connector or task has made under the same heading. */
+    /** Keeps a note, whose text has no secrets. It replaces the earlier note with the same heading. */
     public synchronized void addNote(String author, Problem note) {
         List<String> key = List.of(author, note.toString().lines().findFirst().orElse(""));
         if (notes.size() < COUNT_MAX || notes.containsKey(key)) {

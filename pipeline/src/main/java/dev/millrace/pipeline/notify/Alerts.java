@@ -73,7 +73,7 @@ final class Alerts {
         return after;
     }
 
-    /** All checks share one part, and one that fails for weeks must not hide the next. */
+    /** All checks share one part, so a check that fails for weeks would hide the next. */
     private static boolean hasFurtherCheck(Sight sight, Event last, long nowMs) {
         Impact present = sight.impact();
         Impact told = last.impact();
