@@ -83,7 +83,7 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
      * @param schemaPattern as in LIKE; null for all
      */
     public Map<TableName, String> list(@Nullable String catalog, @Nullable String schemaPattern) {
-        Map<TableName, String> tables = database.call(handle -> tables(handle, catalog, schemaPattern));
+        Map<TableName, String> tables = database.call(handle -> tables(handle, catalog, schemaPattern, "%"));
         tables.keySet().removeIf(table -> engine.systemSchemas()
                 .contains(Objects.toString(table.schema(), "").toLowerCase(Locale.ROOT)));
         rows(engine.shadowTablesQuery(), (row, context) -> name(row, 1)).forEach(name -> tables.replace(name, SHADOW));
@@ -91,12 +91,13 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
     }
 
     /** Drivers list indexes, sequences and system tables too. */
-    private Map<TableName, String> tables(Handle handle, @Nullable String catalog, @Nullable String schemaPattern)
+    private Map<TableName, String> tables(
+            Handle handle, @Nullable String catalog, @Nullable String schemaPattern, String tablePattern)
             throws SQLException {
         Connection connection = handle.getConnection();
         String searched = catalog == null ? connection.getCatalog() : catalog;
         Map<TableName, String> tables = new LinkedHashMap<>();
-        try (ResultSet rows = connection.getMetaData().getTables(searched, schemaPattern, "%", null)) {
+        try (ResultSet rows = connection.getMetaData().getTables(searched, schemaPattern, tablePattern, null)) {
             while (rows.next()) {
                 String schema = rows.getString(dialect.schemasAreCatalogs() ? "TABLE_CAT" : "TABLE_SCHEM");
                 String type = String.valueOf(rows.getString("TABLE_TYPE")).toUpperCase(Locale.ROOT);
@@ -134,7 +135,7 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
         String pattern = isCatalog || schema == null ? null : escaped(schema, connection.getMetaData());
         for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
             Map<String, String> candidates = new LinkedHashMap<>();
-            tables(handle, isCatalog ? schema : null, pattern)
+            tables(handle, isCatalog ? schema : null, pattern, inAnyCase(wanted.table()))
                     .forEach((name, type) -> candidates.put(name.table(), type));
             candidates.values().retainAll(types);
             String table = match(wanted.table(), candidates.keySet());
@@ -288,6 +289,11 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
 
     private static TableName name(ResultSet row, int schemaColumn) throws SQLException {
         return TableName.in(row.getString(schemaColumn), row.getString(schemaColumn + 1));
+    }
+
+    /** Returns a search pattern that matches a name in any case and encoding, and few others. A schema may have thousands of tables. */
+    private static String inAnyCase(String name) {
+        return name.replaceAll("[\\p{ASCII}&&\\D]", "_").replaceAll("\\P{ASCII}+", "%");
     }
 
     /** Returns a search pattern that matches this name only. */
