@@ -1,7 +1,6 @@
 package dev.millrace.pipeline.notify;
 
 import dev.millrace.pipeline.notify.Event.Kind;
-import dev.millrace.rows.contract.problem.Code;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -65,7 +64,7 @@ final class Alerts {
             Event last = before.last()
                     .getOrDefault(part.getKey(), new Event(part.getKey(), Kind.RECOVERED, nowMs - RELAPSE_MS, 0));
             Kind kind = kind(part.getValue(), last, nowMs);
-            if (kind != last.kind() || hasFurtherCheck(part.getValue().sight, last, nowMs)) {
+            if (kind != last.kind() || hasWorsened(part.getValue().sight, last, nowMs)) {
                 Impact impact = kind == Kind.FAILING ? part.getValue().sight.impact() : null;
                 after = after.with(new Event(part.getKey(), kind, nowMs, relapses(last, nowMs), impact));
             }
@@ -73,14 +72,14 @@ final class Alerts {
         return after;
     }
 
-    /** All checks share one part, so a check that fails for weeks would hide the next. */
-    private static boolean hasFurtherCheck(Sight sight, Event last, long nowMs) {
+    /** Many tables or checks share one part, so a trouble that lasts for weeks would hide the next. */
+    private static boolean hasWorsened(Sight sight, Event last, long nowMs) {
         Impact present = sight.impact();
         Impact told = last.impact();
         return present != null
                 && told != null
-                && present.code() == Code.FAILED_CHECK
-                && !told.tables().containsAll(present.tables())
+                && (present.verdict().compareTo(told.verdict()) < 0
+                        || !told.tables().containsAll(present.tables()))
                 && nowMs - last.atMs() >= SETTLE_MS;
     }
 

@@ -61,6 +61,7 @@ record Message(String text, String pipeline, List<Entry> events) {
             case DEAD_LETTERS -> " has set rows aside";
             case FAILED_CHECK -> " has found rows";
             case NEEDS_REPAIR -> " needs a repair";
+            case LOST_RECORDS -> " has missed records";
             case STALE -> " is too far behind";
             default -> " is failing";
         };

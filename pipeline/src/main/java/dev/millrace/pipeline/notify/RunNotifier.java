@@ -5,9 +5,11 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
+import dev.millrace.pipeline.verdict.TableVerdict;
 import dev.millrace.pipeline.verdict.Verdicts;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,7 @@ public final class RunNotifier {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Outbox outbox = Outbox.EMPTY;
     private @Nullable Thread thread;
+    private Set<String> parts = Set.of();
     private Supplier<Optional<Progress.Failure>> failure = Optional::empty;
 
     /** @param warnings called on any thread */
@@ -43,6 +46,7 @@ public final class RunNotifier {
 
     /** @param parts those that run in this process */
     public void watch(ConnectWorker worker, Graph graph, Set<String> parts) {
+        this.parts = parts;
         RunningWorker running = worker.worker();
         // The run ends before the status topic has the failure. A worker that has stopped gives no progress.
         failure = () -> worker.health().status() == WorkerHealth.Status.healthy
@@ -80,18 +84,25 @@ public final class RunNotifier {
     public void stopWatching() {
         ended.countDown();
         Notifier.end(thread);
-        failure.get().ifPresent(failed -> {
-            Event last = outbox.last().get(failed.connector());
-            if (last == null || last.kind() != Event.Kind.FAILING) {
-                outbox = outbox.with(new Event(failed.connector(), Event.Kind.FAILING, clock.millis(), 0));
-            }
-        });
+        failure.get().ifPresent(failed -> onFailing(failed.connector(), null));
     }
 
-    /** @param through whether all input is processed, so that each trouble is over */
-    public void onEnded(boolean failed, boolean through) throws InterruptedException {
+    private void onFailing(String part, @Nullable Impact impact) {
+        Event last = outbox.last().get(part);
+        if (last == null || last.kind() != Event.Kind.FAILING) {
+            outbox = outbox.with(new Event(part, Event.Kind.FAILING, clock.millis(), 0, impact));
+        }
+    }
+
+    /**
+     * @param through whether all input is processed
+     * @param tables the last verdicts, which then tell the only troubles that remain
+     */
+    public void onEnded(boolean failed, boolean through, List<TableVerdict> tables) throws InterruptedException {
+        Map<String, Impact> remaining = through ? Impact.byPart(tables, parts) : Map.of();
+        remaining.forEach(this::onFailing);
         for (Event last : outbox.last().values()) {
-            if (through && last.kind() != Event.Kind.RECOVERED) {
+            if (through && last.kind() != Event.Kind.RECOVERED && !remaining.containsKey(last.part())) {
                 outbox = outbox.with(new Event(last.part(), Event.Kind.RECOVERED, clock.millis(), 0));
             }
         }

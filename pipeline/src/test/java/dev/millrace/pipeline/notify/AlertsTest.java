@@ -130,4 +130,18 @@ class AlertsTest {
 
         assertThat(told).containsExactly("a", "a b");
     }
+
+    @Test
+    void a_worse_verdict_on_the_same_table_is_told() {
+        Outbox posted = Outbox.EMPTY;
+        long nowMs = 0;
+        for (Verdict verdict : List.of(Verdict.INCOMPLETE, Verdict.INCOMPLETE, Verdict.STOPPED, Verdict.INCOMPLETE)) {
+            nowMs += Alerts.SETTLE_MS;
+            var impact = new Impact(verdict, Code.OTHER, List.of("a"), 1);
+            alerts.onLook(Map.of("sink", new Sight(State.WORKING, 0).with(impact)), nowMs);
+            posted = alerts.decide(posted, nowMs);
+        }
+
+        assertThat(posted.last().get("sink").impact().verdict()).isEqualTo(Verdict.STOPPED);
+    }
 }

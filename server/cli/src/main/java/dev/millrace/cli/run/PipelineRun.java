@@ -164,7 +164,10 @@ public final class PipelineRun {
             return report;
         } finally {
             if (notifier != null) {
-                notifier.onEnded(report == null || report.failed(), report != null && report.through());
+                notifier.onEnded(
+                        report == null || report.failed(),
+                        report != null && report.through(),
+                        report == null ? List.of() : report.tables());
             }
         }
     }
