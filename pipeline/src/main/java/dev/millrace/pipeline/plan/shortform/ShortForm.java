@@ -132,8 +132,13 @@ public final class ShortForm {
         wiring.requireInputsOfJobs();
 
         List<Subscription> readers = new ArrayList<>();
-        List<Subscription> checks = new ArrayList<>();
-        jobTopics.forEach((name, job) -> (pipeline.isChecks(name) ? checks : readers).add(wiring.of(job)));
+        List<Subscription> queries = new ArrayList<>();
+        jobTopics.forEach((name, job) -> (Objects.requireNonNull(pipeline.jobs().get(name))
+                                        .sql()
+                                != null
+                        ? queries
+                        : readers)
+                .add(wiring.of(job)));
         pipeline.connectors().forEach((name, config) -> {
             if (Part.isSink(config)) {
                 Subscription subscription = Subscription.in(config, wiring.written());
@@ -142,8 +147,8 @@ public final class ShortForm {
                 converters.add(pipeline.places().place("connectors", name), subscription.topics());
             }
         });
-        List<Subscription> besideChecks = List.copyOf(readers);
-        readers.addAll(checks);
+        List<Subscription> besideQueries = List.copyOf(readers);
+        readers.addAll(queries);
         List<Subscription> others = List.copyOf(readers);
 
         for (Endpoint sink : pipeline.shortForm().sinks()) {
@@ -153,7 +158,7 @@ public final class ShortForm {
         }
         sinks.forEach(sink -> sink.end().adapt(sink, withoutReaders()));
         for (SourceDraft source : sources) {
-            source.describeEmptyTables(peersOf(source, wiring, besideChecks));
+            source.describeEmptyTables(peersOf(source, wiring, besideQueries));
             source.adapt(peersOf(source, wiring, others));
             wiring.requireRead(source, readers);
             retention.addTo(source);
