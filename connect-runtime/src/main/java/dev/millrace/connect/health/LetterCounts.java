@@ -23,6 +23,9 @@ public final class LetterCounts {
         if (failed != failedRecords) {
             failedRecords = failed;
             watchedUntilMs = nowMs + COMMIT_MS_MAX;
+            if (!mayHavePending) { // The first letter must not wait for the pause after a slow count.
+                nextMs = Math.min(nextMs, nowMs + PAUSE_MS_MIN);
+            }
         }
         return nowMs >= nextMs && (mayHavePending || nowMs < watchedUntilMs || nowMs - nextMs >= PAUSE_MS_MAX);
     }

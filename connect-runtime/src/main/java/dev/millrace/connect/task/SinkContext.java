@@ -4,6 +4,7 @@ import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TargetFigures;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.IllegalWorkerStateException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -141,6 +143,15 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
                 .filter(commit -> commit.getValue() != null && commit.getValue().offset() > 0)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<TopicPartition, Long> endsOf(Set<TopicPartition> partitions) {
+        try {
+            return consumer.endOffsets(partitions, Duration.ofSeconds(5));
+        } catch (TimeoutException noLeader) { // One partition without a leader must not hold up the others.
+            return Map.of();
+        }
     }
 
     @Override

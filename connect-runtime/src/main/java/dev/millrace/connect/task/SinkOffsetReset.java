@@ -2,6 +2,8 @@ package dev.millrace.connect.task;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -102,13 +104,13 @@ final class SinkOffsetReset {
                             : requireNonNull(byPolicy(one, outside).get(partition));
             if (next > read) {
                 requireLossAllowed();
-                STATUS.warn(
+                Code.LOST_RECORDS.warn(
                         "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink's target had them; remove"
                                 + " a retention of the topic's own, and reload their source",
                         number(next - read),
                         read,
                         next - 1,
-                        partition);
+                        Term.table(partition.topic()).as(partition.toString()));
             }
             consumer.seek(partition, next);
         });

@@ -9,6 +9,10 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.storage.DueRepairs;
+import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.rows.contract.problem.Code;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -30,6 +34,12 @@ record ConnectorControl(ConnectWorker connect) {
                         connect.type(connect.plan(name, "Unknown connector: " + name)
                                         .config())
                                 .inKafkaConnect());
+        if (includeTasks && !onlyFailed) { // The user accepts the loss: not each source can be read again.
+            Futures.get(
+                    new DueRepairs(connect.writable())
+                            .update(name, problem -> problem.code() == Code.LOST_RECORDS, List.of()),
+                    "forget the lost records of " + name);
+        }
         connect.writable().broadcast(request);
         return status;
     }

@@ -43,6 +43,8 @@ import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -279,7 +281,9 @@ record SourceFactory(
                     return ids;
                 },
                 (topic, id) -> storage.statuses().putTopicId(storage.log(), connector, topic, id));
-        thread.showWarnings(watch::warnings);
+        thread.showWarnings(() -> watch.warnings().stream()
+                .map(line -> Problem.of(Code.OTHER, line))
+                .toList());
         return watch::check;
     }
 }

@@ -34,4 +34,12 @@ class LetterCountsTest {
         assertThat(counts.isDue(0, 20_000)).isFalse();
         assertThat(counts.isDue(0, 21_000)).isTrue();
     }
+
+    @Test
+    void a_slow_count_does_not_delay_the_first_letter() {
+        counts.onCounted(false, 0, 5_000);
+
+        assertThat(counts.isDue(1, 6_000)).isFalse();
+        assertThat(counts.isDue(1, 9_000)).isTrue();
+    }
 }

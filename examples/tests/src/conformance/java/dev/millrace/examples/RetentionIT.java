@@ -243,7 +243,12 @@ class RetentionIT {
         apply("app.yaml");
 
         server.awaitResult(() -> assertThat(millrace("describe app"))
-                .contains("Lost up to 7 records", "lost its beginning: up to " + (read + 7) + " records of taps"));
+                .contains("Lost up to 7 records", "lost its beginning: up to " + (read + 7) + " records of taps")
+                .containsPattern("taps +app-store +incomplete")
+                .containsPattern("people +app-store +current"));
+
+        millrace("restart app-store");
+        server.awaitResult(() -> assertThat(millrace("describe app")).containsPattern("taps +app-store +current"));
     }
 
     @Test

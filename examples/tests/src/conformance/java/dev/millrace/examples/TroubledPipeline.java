@@ -1,5 +1,8 @@
 package dev.millrace.examples;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
@@ -73,6 +76,11 @@ final class TroubledPipeline implements AutoCloseable {
     /** Makes the total 100, which was 30 at first. */
     TroubledPipeline sell() {
         return inSource("UPDATE orders SET amount = 80, parts = 1 WHERE id = 1");
+    }
+
+    TroubledPipeline awaitCounted() {
+        await().untilAsserted(() -> assertThat(millrace("describe @", 0)).containsPattern("current +2 "));
+        return this;
     }
 
     long total() {

@@ -13,6 +13,7 @@ import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,6 +148,30 @@ class TroublesIT {
                     p -> p.millrace("verify @ --repair --yes", 0),
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "verify @-report --repair", true)),
             new Trouble(
+                    "emptied",
+                    NONE,
+                    "",
+                    p -> p.awaitCounted().inTarget("DELETE FROM @_sales"),
+                    p -> p.millrace("verify @ --repair --yes", 0),
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was emptied", true)),
+            new Trouble(
+                    "gone",
+                    NONE,
+                    "",
+                    p -> p.awaitCounted().inTarget("DROP TABLE @_sales"),
+                    p -> p.millrace("verify @ --repair --yes", 0),
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was dropped", true)),
+            new Trouble(
+                    "halted",
+                    NONE,
+                    "stale: 20s",
+                    p -> {
+                        p.millrace("stop @-sales", 0);
+                        p.sell();
+                    },
+                    p -> p.millrace("resume @-sales", 0),
+                    new Sign("@_sales", "stopped", "@-sales", "STALE", "is stopped, so the rows are older", true)),
+            new Trouble(
                     "forgotten",
                     NONE,
                     "stale: 20s",
@@ -275,6 +300,37 @@ class TroublesIT {
                 new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "restored server", false))));
     }
 
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_dead_letter_explains_only_one_difference() throws IOException {
+        TroubledPipeline pipeline = deploy("hidden", NONE, TOLERANT);
+        awaitCurrent(pipeline, 30);
+        pipeline.inTarget(CAP, "DELETE FROM @_sales WHERE country = 'NO'").sell();
+        await().untilAsserted(() -> assertThat(series(pipeline)).anyMatch(line -> line.contains("DEAD_LETTERS")));
+
+        pipeline.millrace("verify @", 1);
+        pipeline.inTarget("DROP TRIGGER cap").millrace("dlq replay @-report", 0);
+
+        await().untilAsserted(() -> assertThat(series(pipeline)).anyMatch(line -> line.contains("NEEDS_REPAIR")));
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_run_that_ends_with_a_failed_check() throws IOException {
+        Files.writeString(terminal.resolve("stock.csv"), "item,count\n1,-2\n");
+        Files.writeString(
+                terminal.resolve("once.yaml"), """
+                sources: {stock: {path: stock.csv}}
+                sinks: {report: {url: "jdbc:sqlite:once.db"}}
+                checks: {negative: SELECT * FROM stock WHERE count < 0}
+                notify: {url: "http://127.0.0.1:%d/"}
+                """.formatted(hook.getAddress().getPort()));
+
+        assertThat(terminal.start("bin/millrace run once.yaml").output(1))
+                .contains("check negative has 1 row: (item=1, count=-2)");
+        assertThat(posts.keySet()).anyMatch(post -> post.contains("`check negative` is failing"));
+    }
+
     private void restoreWithoutDeletedRow(TroubledPipeline pipeline) throws IOException {
         server.stop();
         terminal.run("cp -a data backup");
@@ -287,7 +343,6 @@ class TroublesIT {
         terminal.run("mv data lost");
         terminal.run("mv backup data");
         startServer();
-        pipeline.sell(); // A sink notices the loss of just one record only at the next.
     }
 
     @Test

@@ -3,14 +3,19 @@ package dev.millrace.pipeline.job;
 import dev.millrace.connect.job.JobPulse;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsMetrics;
 import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.StreamThread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,9 +56,19 @@ final class JobMeter {
                 threads.size(),
                 !threads.stream().allMatch(StreamThread::waitsForRecords),
                 Stream.concat(
-                                engine.stream().flatMap(started -> started.inputGaps().warnings().stream()),
-                                warnings(metrics, afterEnd).stream())
+                                engine.stream().flatMap(started -> problemsOf(started.inputGaps())),
+                                warnings(metrics, afterEnd).stream().map(line -> Problem.of(Code.OTHER, line)))
                         .toList());
+    }
+
+    private static Stream<Problem> problemsOf(InputGaps gaps) {
+        Stream<Problem> losses = gaps.lost().entrySet().stream()
+                .map(loss -> Code.LOST_RECORDS.of(
+                        "Lost up to {} records of {}, which were deleted or skipped before this job read them: remove the topic's"
+                                + " own retention, and reload their source",
+                        String.format(Locale.ROOT, "%,d", loss.getValue()),
+                        Term.table(loss.getKey())));
+        return Stream.concat(losses, gaps.warnings().stream().map(line -> Problem.of(Code.OTHER, line)));
     }
 
     JobPulse pulse() {

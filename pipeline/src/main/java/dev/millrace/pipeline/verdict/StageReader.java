@@ -37,7 +37,8 @@ record StageReader(
     static final long BEHIND_MS = 10_000;
 
     /** Those that spoil tables although their part works. */
-    private static final Set<Code> FINDINGS = Set.of(Code.DEAD_LETTERS, Code.NEEDS_REPAIR, Code.FAILED_CHECK);
+    private static final Set<Code> FINDINGS =
+            Set.of(Code.DEAD_LETTERS, Code.NEEDS_REPAIR, Code.LOST_RECORDS, Code.FAILED_CHECK);
 
     /**
      * @param lost the topics whose tables it finds no more
@@ -145,8 +146,10 @@ record StageReader(
 
     /** A task that has no worker can't tell that it falls behind. */
     private @Nullable Long asOf() {
-        if (plan.target() == TargetState.STOPPED
-                || details.tasks().stream().anyMatch(task -> task.state() == RunState.UNASSIGNED)) {
+        if (plan.target() == TargetState.STOPPED) {
+            return details.connector().activity().flow().behindSince();
+        }
+        if (details.tasks().stream().anyMatch(task -> task.state() == RunState.UNASSIGNED)) {
             return null;
         }
         long delayMs = mirror == null ? 0 : Objects.requireNonNullElse(mirror.delayMs(), 0L);

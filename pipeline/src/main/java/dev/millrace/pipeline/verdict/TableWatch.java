@@ -26,7 +26,7 @@ public final class TableWatch implements AutoCloseable {
     private final ConnectWorker worker;
     private final LetterWatch letters;
     private final Thread thread = new Thread(null, this::loop, "pipeline-tables", 0, false);
-    private List<Deployment> deployments = List.of();
+    private volatile List<Deployment> deployments = List.of();
     private long planVersion;
     private long changedMs;
     private long loadedMs;
@@ -43,6 +43,11 @@ public final class TableWatch implements AutoCloseable {
         watch.thread.setDaemon(true);
         watch.thread.start();
         return watch;
+    }
+
+    /** Returns the deployments as they were last read. Any thread. */
+    public List<Deployment> deployments() {
+        return deployments;
     }
 
     private void loop() {
@@ -75,7 +80,7 @@ public final class TableWatch implements AutoCloseable {
             return;
         }
         Map<String, Map<String, Long>> bySink = new HashMap<>();
-        for (PipelineVerdict pipeline : Verdicts.of(running, deployments(running, nowMs), nowMs)) {
+        for (PipelineVerdict pipeline : Verdicts.of(running, reload(running, nowMs), nowMs)) {
             for (TableVerdict table : pipeline.name() == null ? List.<TableVerdict>of() : pipeline.tables()) {
                 Map<String, Long> times = bySink.computeIfAbsent(table.part(), first -> new HashMap<>());
                 if (table.verdict() == Verdict.CURRENT || table.verdict() == Verdict.BEHIND) {
@@ -86,7 +91,7 @@ public final class TableWatch implements AutoCloseable {
         running.storage().activities().onFreshness(bySink);
     }
 
-    private List<Deployment> deployments(RunningWorker running, long nowMs) {
+    private List<Deployment> reload(RunningWorker running, long nowMs) {
         Deployment ofRun = running.localDeployment();
         long version = running.storage().plan().image().version();
         changedMs = version == planVersion ? changedMs : nowMs;

@@ -25,6 +25,11 @@ public interface TableSinkContext {
         return true;
     }
 
+    /** Returns the end offsets of partitions, as far as they are known. */
+    default Map<TopicPartition, Long> endsOf(Set<TopicPartition> partitions) {
+        return Map.of();
+    }
+
     /** Returns the partitions of which the connector has committed records. */
     default Set<TopicPartition> begun(Set<TopicPartition> partitions) {
         return Set.of();

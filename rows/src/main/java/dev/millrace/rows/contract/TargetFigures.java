@@ -1,12 +1,14 @@
 package dev.millrace.rows.contract;
 
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of target tables that a worker and a sink task tell each other, by topic. Thread-safe. */
 public final class TargetFigures {
     private volatile @Nullable Map<String, Long> freshness;
     private volatile Map<String, Long> rows = Map.of();
+    private volatile LongSupplier gatheringMs = () -> 0;
 
     /**
      * Returns the time of the source's state that each table shows, in milliseconds since 1970. A table that lacks rows is left out.
@@ -27,5 +29,15 @@ public final class TargetFigures {
 
     public void setRows(Map<String, Long> counts) {
         rows = Map.copyOf(counts);
+    }
+
+    /** Returns for how long the sink has held rows that readers can't see yet, as in an open file; 0 without such rows. */
+    public long gatheringMs() {
+        return gatheringMs.getAsLong();
+    }
+
+    /** @param ageMs called on any thread */
+    public void setGathering(LongSupplier ageMs) {
+        gatheringMs = ageMs;
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,15 +45,14 @@ public final class InputGaps {
         }
     }
 
-    /** Returns a line for each topic, with its remedy. */
+    /** Returns the number of records after the application's position that are gone, by topic. */
+    public Map<String, Long> lost() {
+        return Collections.unmodifiableMap(lost);
+    }
+
+    /** Returns a line for each of the other gaps, with its remedy. */
     public List<String> warnings() {
         List<String> lines = new ArrayList<>();
-        lost.forEach((topic, records) -> lines.add(String.format(
-                Locale.ROOT,
-                "Lost up to %,d records of %s, which were deleted or skipped before this job read them: remove the topic's"
-                        + " own retention, and reload their source",
-                records,
-                topic)));
         beginnings.forEach((topic, starts) -> lines.add(String.format(
                 Locale.ROOT,
                 "The input has lost its beginning: up to %,d records of %s were deleted before this job began; reload their source",

@@ -49,7 +49,7 @@ class OffsetResetTest {
     @CsvSource({"earliest,3", "latest,8"})
     void counts_the_records_that_it_passes_over(String policy, long lost) {
         by(policy).apply(DELETED);
-        assertThat(gaps.warnings()).singleElement().asString().startsWith("Lost up to " + lost + " records of in,");
+        assertThat(gaps.lost()).isEqualTo(Map.of("in", lost));
     }
 
     @Test
@@ -62,6 +62,7 @@ class OffsetResetTest {
     void a_new_job_that_begins_at_the_end_misses_nothing() {
         by("latest").apply(new NoOffsetForPartitionException(PARTITION));
         assertThat(gaps.warnings()).isEmpty();
+        assertThat(gaps.lost()).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.answer;
 
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +35,7 @@ public record JobFigures(
         @Nullable Long lag,
         int threads,
         boolean busy,
-        List<String> warnings) {
+        List<Problem> warnings) {
 
     public static final JobFigures NONE = new JobFigures(
             Phase.STARTING, List.of(), 0, 0, 0, new Dropped(0, 0, 0), 0, null, null, 0, false, List.of());

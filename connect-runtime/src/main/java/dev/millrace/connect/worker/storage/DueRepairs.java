@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps the problems of the kind {@link Code#NEEDS_REPAIR}, which must outlast all stops and restarts of their connector. They are stored as the
+ * Keeps the problems that {@linkplain Code#outlastsTask outlast their task}. They are stored as the
  * activity of a task that no connector has, so all workers know them, and earlier releases pass them over. Any thread.
  */
 public record DueRepairs(WorkerStorage storage) {

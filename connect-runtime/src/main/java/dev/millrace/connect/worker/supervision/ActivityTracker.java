@@ -56,6 +56,7 @@ final class ActivityTracker {
     private long sampledAtMs;
     private long handled;
     private @Nullable Long caughtUpRevision;
+    private @Nullable Long handledUntilMs;
 
     /** Continues the activity that the previous owner has published. */
     ActivityTracker(WorkId id, ActivityStore published, UnaryOperator<String> hideSecrets) {
@@ -68,6 +69,7 @@ final class ActivityTracker {
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
+        this.handledUntilMs = flow.behindSince();
         this.arrears = new Arrears(flow.behindSince());
         this.health = new HealthWatch(inherited.trouble(), this::shown);
         this.caughtUpRevision = inherited.caughtUpRevision();
@@ -118,6 +120,8 @@ final class ActivityTracker {
             if (task.counters().catchUp().hasCaughtUp()) {
                 caughtUpRevision = task.plan().tasksRevision();
             }
+        } else {
+            noteStop(run.thread(), nowMs);
         }
         problems.addAll(findings);
         Optional.ofNullable(lastError).ifPresent(error -> problems.add(0, error));
@@ -194,10 +198,31 @@ final class ActivityTracker {
                     lag < 0 ? null : lag,
                     nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
                     lastError == null ? earlier : lastError.toString(),
-                    arrears.behindSinceMs());
+                    behindSinceMs(counters.target().gatheringMs(), nowMs));
             handled = nowHandled;
             sampledAtMs = nowMs;
         }
+    }
+
+    private @Nullable Long behindSinceMs(long gatheringMs, long nowMs) {
+        Long sinceMs = arrears.behindSinceMs();
+        return gatheringMs == 0
+                ? sinceMs
+                : Long.valueOf(Math.min(nowMs - gatheringMs, sinceMs == null ? nowMs : sinceMs));
+    }
+
+    /** A stopped connector has no tasks, so it keeps the time up to which they have handled their input. */
+    private void noteStop(PluginThread connector, long nowMs) {
+        boolean isStopped = connector.state() == RunState.STOPPED;
+        if (!isStopped && !connector.plan().tasks().isEmpty()) {
+            handledUntilMs = connector.plan().tasks().stream()
+                    .flatMap(task -> Stream.ofNullable(
+                            published.latest(WorkId.of(task)).flow().behindSince()))
+                    .reduce(nowMs, Math::min);
+        } else if (handledUntilMs == null) {
+            handledUntilMs = nowMs;
+        }
+        flow = new Activity.Flow(0, 0, 0, null, null, null, isStopped ? handledUntilMs : null);
     }
 
     private Problem shown(Problem error) {

@@ -8,7 +8,6 @@ import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.WorkerStorage;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -177,14 +176,16 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
     /** A warning ends with its task, while the harm to the target stays. Each is stored once, so that a verification can end it. */
     private void keepRepairs(WorkId id, Activity activity, Published last) {
         List<Problem> raised = activity.problems().stream()
-                .filter(problem -> problem.code() == Code.NEEDS_REPAIR && problem.isWarning())
+                .filter(problem -> problem.code().outlastsTask() && problem.isWarning())
                 .map(problem -> new Problem(problem.code(), problem.subject(), false, problem.text()))
                 .toList();
         List<Problem> before = last.repairs;
         last.repairs = raised;
-        if (!before.containsAll(raised)) {
+        List<Problem> added =
+                raised.stream().filter(problem -> !before.contains(problem)).toList();
+        if (!added.isEmpty()) {
             var unused = new DueRepairs(storage)
-                    .update(id.connector(), problem -> false, raised)
+                    .update(id.connector(), problem -> false, added)
                     .exceptionally(error -> {
                         LOG.warn("A due repair is not stored, will try again: {} error={}", id, error.toString());
                         last.repairs = before;

@@ -11,7 +11,6 @@ import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     private volatile boolean pauseWanted;
     private volatile List<String> waitsFor = List.of();
 
-    private volatile Supplier<List<String>> ownWarnings = List::of;
+    private volatile Supplier<List<Problem>> ownWarnings = List::of;
     private volatile @Nullable WorkerTask workerTask;
     private volatile @Nullable AbstractJobTask job;
 
@@ -79,7 +78,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     }
 
     /** Adds warnings to the task's status, for as long as the supplier returns them. It is called on any thread. */
-    public void showWarnings(Supplier<List<String>> warnings) {
+    public void showWarnings(Supplier<List<Problem>> warnings) {
         ownWarnings = warnings;
     }
 
@@ -92,8 +91,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     @Override
     List<Problem> warnings() {
         return Stream.concat(
-                        super.warnings().stream(), ownWarnings.get().stream().map(line -> Problem.of(Code.OTHER, line)
-                                .asWarning()))
+                        super.warnings().stream(), ownWarnings.get().stream().map(Problem::asWarning))
                 .toList();
     }
 

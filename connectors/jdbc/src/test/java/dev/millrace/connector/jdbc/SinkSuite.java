@@ -9,7 +9,6 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.jdbc.sql.OwnTables;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,8 +85,8 @@ abstract class SinkSuite {
         }
 
         assertThat(tolerant.figures.rows()).isEqualTo(Map.of("orders", 2L));
-        String table = sink.catalog(catalog -> catalog.folded(OwnTables.FRESHNESS));
-        assertThat(sink.texts("SELECT lower(table_name), as_of FROM " + table))
+
+        assertThat(sink.texts("SELECT lower(table_name), as_of FROM millrace_freshness"))
                 .singleElement()
                 .asString()
                 .endsWith("orders 1700000001");

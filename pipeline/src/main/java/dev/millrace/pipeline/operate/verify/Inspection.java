@@ -155,12 +155,19 @@ final class Inspection implements AutoCloseable {
         sinks.forEach(sink -> noteLostTables(sink, verdicts));
         // Between two runs, a difference may be only a change that the next run brings.
         if (context.isLive() || all.stream().allMatch(Findings::agree)) {
-            var marks = new RepairMarks(worker.worker(), verdicts, tables.isEmpty());
+            var marks = new RepairMarks(worker.worker(), verdicts, tables.isEmpty(), this::lettersOfEnds);
             sinks.forEach(marks::update);
             all.stream().filter(findings -> findings.type != ConnectorType.SINK).forEach(marks::update);
         }
         all.addAll(failedChecks());
         return new Verdict(ofSinks.name(), all);
+    }
+
+    private long lettersOfEnds() {
+        return pipeline.all().stream()
+                .filter(part -> part.type() != ConnectorType.JOB)
+                .mapToLong(part -> JobGaps.pendingLetters(worker, part))
+                .sum();
     }
 
     private void noteLostTables(SinkCheck sink, List<TableVerdict> verdicts) {

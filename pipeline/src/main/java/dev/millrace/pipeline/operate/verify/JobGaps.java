@@ -37,7 +37,7 @@ final class JobGaps {
                 gaps.add(name + " reads " + topic + ", whose table is gone: restore it, or change the job");
             }
         }
-        long pending = pendingLetters(job);
+        long pending = pendingLetters(worker, job);
         if (pending > 0) {
             gaps.add(name + " has set " + Plural.of(pending, "row")
                     + " aside: correct the cause and recompute it, or discard its dead letters");
@@ -45,11 +45,11 @@ final class JobGaps {
         return gaps;
     }
 
-    private long pendingLetters(DeployedPart job) {
-        return DeadLetterSettings.topicOf(job.config()).isEmpty()
+    static long pendingLetters(ConnectWorker worker, DeployedPart part) {
+        return DeadLetterSettings.topicOf(part.config()).isEmpty()
                 ? 0
                 : new DeadLetterRequests(worker)
-                        .list(job.connector(), false, 1, null)
+                        .list(part.connector(), false, 1, null)
                         .counts()
                         .getOrDefault(DeadLetter.State.PENDING, 0L);
     }

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.operate.verify;
 
 import static dev.millrace.pipeline.verdict.Verdict.FAILING;
+import static dev.millrace.pipeline.verdict.Verdict.INCOMPLETE;
 
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.storage.DueRepairs;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,12 +25,16 @@ import java.util.stream.Stream;
  *
  * @param verdicts the present ones on the pipeline's tables
  * @param isWhole whether all tables were compared
+ * @param letters counts the pending dead letters of the sources and sinks, each of which explains one difference
  */
-record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean isWhole) {
+record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean isWhole, LongSupplier letters) {
     void update(SinkCheck sink) {
         String part = sink.findings.part;
+        long wrong = sink.findings.sum(Findings.Table::wrong);
+        boolean exceedsLetters = wrong > 0 && wrong > letters.getAsLong();
         Set<String> explained = explained()
                 .filter(table -> table.part().equals(part))
+                .filter(table -> !exceedsLetters || table.verdict() != INCOMPLETE)
                 .map(TableVerdict::name)
                 .collect(Collectors.toSet());
         update(sink.findings, sink.compared(), explained, "verify " + part + " --repair");
@@ -48,6 +54,7 @@ record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean is
         return verdicts.stream()
                 .filter(table -> table.cause() != null
                         && table.verdict() != FAILING
+                        && table.cause().code() != Code.LOW_DISK
                         && table.cause().code() != Code.NEEDS_REPAIR);
     }
 

@@ -27,6 +27,7 @@ public enum Code {
     STALE_OFFSETS,
     INCOMPLETE_TARGET,
     NEEDS_REPAIR,
+    LOST_RECORDS,
     FAILED_CHECK,
     STALE,
     HELD_BACK,
@@ -40,6 +41,11 @@ public enum Code {
     /** Returns whether such a problem may pass without a user's help. */
     public boolean isTransient() {
         return this == UNREACHABLE || this == STALLED || this == SUSPENDED || this == BUSY;
+    }
+
+    /** Returns whether such a problem leaves a target wrong after its task has ended. */
+    public boolean outlastsTask() {
+        return this == NEEDS_REPAIR || this == LOST_RECORDS;
     }
 
     /** Returns its section, as {@code millrace docs} takes it. */

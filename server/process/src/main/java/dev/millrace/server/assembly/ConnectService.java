@@ -3,6 +3,7 @@ package dev.millrace.server.assembly;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -23,6 +24,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -202,5 +204,10 @@ class ConnectService {
         if (worker != null) {
             worker.close();
         }
+    }
+
+    /** Returns the deployments as they were last read, without waiting for the brokers. */
+    public List<Deployment> deployments() {
+        return Optional.ofNullable(tables).map(TableWatch::deployments).orElse(List.of());
     }
 }

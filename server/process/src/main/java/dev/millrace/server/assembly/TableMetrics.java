@@ -25,8 +25,10 @@ final class TableMetrics {
     private @Nullable Snapshot<List<Deployment>> snapshot;
     private List<Deployment> deployments = List.of();
 
-    synchronized void report(ConnectWorker worker, MetricSink sink) {
+    /** @param known stand in until the first reading is done */
+    synchronized void report(ConnectWorker worker, List<Deployment> known, MetricSink sink) {
         if (snapshot == null) {
+            deployments = known;
             snapshot =
                     new Snapshot<>(new Owners(worker)::deployments, AGE_MAX, TableMetrics::start, SharedCluster::nowMs);
         }

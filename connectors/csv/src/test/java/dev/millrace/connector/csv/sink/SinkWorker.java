@@ -2,6 +2,7 @@ package dev.millrace.connector.csv.sink;
 
 import dev.millrace.connector.storage.store.local.FileOpener;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.TargetFigures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** The worker of a sink task, with a clock that tests move, and the folder that the task writes to. */
 public final class SinkWorker implements SinkTaskContext, TableSinkContext {
+    private final TargetFigures figures = new TargetFigures();
 
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -186,5 +188,10 @@ public final class SinkWorker implements SinkTaskContext, TableSinkContext {
     @Override
     public PluginMetrics pluginMetrics() {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public TargetFigures figures() {
+        return figures;
     }
 }

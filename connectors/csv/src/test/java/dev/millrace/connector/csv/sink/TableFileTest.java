@@ -146,8 +146,10 @@ class TableFileTest {
         assertThat(worker.files()).isEmpty();
 
         worker.nowMs += 60_000;
+        assertThat(worker.figures().gatheringMs()).isEqualTo(60_000);
         task.put(List.of());
 
+        assertThat(worker.figures().gatheringMs()).isZero();
         assertThat(committed(task, 1)).isOne();
         assertFile("key,value\na,1\n");
     }

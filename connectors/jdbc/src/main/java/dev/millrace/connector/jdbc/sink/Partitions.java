@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -151,14 +151,14 @@ final class Partitions {
 
     /** Returns the offsets to read from, for the partitions that have one in the database. */
     Map<TopicPartition, Long> open(
-            Collection<TopicPartition> partitions, Map<String, String> topicIds, Predicate<TopicPartition> exists) {
+            Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
         if (keyLogs != null) { // Restarts notices a new topic only at a record, and a partition may stay empty.
             keyLogs.retire(log -> !log.topicId().isEmpty()
                     && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
         }
         topicIds.forEach((topic, id) -> {
-            if (withOldRows(topic, stored, id).map(Map.Entry::getKey).anyMatch(exists.negate())) {
+            if (withOldRows(topic, stored, id).map(Map.Entry::getKey).anyMatch(old -> !worker.exists(old))) {
                 shrunk.add(topic);
             }
         });
@@ -173,8 +173,22 @@ final class Partitions {
                 seeks.put(partition, from);
             }
         }
+        rewindShortened(seeks, worker);
         waiting.noteActivity();
         return seeks;
+    }
+
+    /** A partition that has lost just its last record would deliver nothing that shows the loss. Its first record does. */
+    private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
+        Set<TopicPartition> marked = seeks.keySet().stream()
+                .filter(partition -> progress.mark(partition) != null)
+                .collect(Collectors.toSet());
+        worker.endsOf(marked).forEach((partition, end) -> {
+            Mark mark = Objects.requireNonNull(progress.mark(partition));
+            if (end == mark.readFrom() && end < mark.next()) {
+                seeks.put(partition, 0L);
+            }
+        });
     }
 
     /**

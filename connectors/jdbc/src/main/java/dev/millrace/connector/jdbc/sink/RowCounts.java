@@ -1,7 +1,10 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;
@@ -9,8 +12,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
-/** Counts the rows of the tables that have changed, in a small share of the task's time. Task's thread only. */
+/** Counts the rows of tables in a small share of the task's time, and notices a table that someone else has emptied or dropped. Task's thread only. */
 final class RowCounts {
     /** Beyond this, a server's own estimate stands in. */
     private static final long EXACT_MAX = 100_000;
@@ -21,7 +25,9 @@ final class RowCounts {
     private static final long ROUND_MS_MAX = 100;
     private static final int PAUSE_PER_WORK = 50;
     private static final long PAUSE_MS_MAX = 20_000;
-    private static final long ESTIMATE_AGE_MS_MAX = 120_000;
+
+    /** Others may change a table too, and a server renews its estimate some time after a change. */
+    private static final int UNCHANGED_PER_ROUND = 10;
 
     /**
      * @param version the sum of its topics' offsets at that time
@@ -29,12 +35,6 @@ final class RowCounts {
      */
     private record Count(long version, long rows, long atMs) {
         static final Count NONE = new Count(-1, -1, Long.MIN_VALUE);
-
-        /** A server renews its estimate some time after a change. */
-        boolean holds(long presentVersion, long nowMs) {
-            boolean isExact = rows >= 0 && rows <= EXACT_MAX;
-            return version == presentVersion && (isExact || nowMs - atMs < ESTIMATE_AGE_MS_MAX);
-        }
     }
 
     private final Database database;
@@ -66,25 +66,45 @@ final class RowCounts {
     }
 
     private void countOldest(Map<TableName, Set<String>> tables, long untilMs) {
-        Map<String, Long> written = new HashMap<>();
-        offsets.written().forEach((partition, next) -> written.merge(partition.topic(), next, Long::sum));
+        ToLongFunction<Set<String>> versions = versions();
+        int unchanged = 0;
         for (TableName table : tables.keySet().stream()
                 .sorted(Comparator.comparingLong(each -> last(each).atMs))
                 .toList()) {
-            long version = tables.getOrDefault(table, Set.of()).stream()
-                    .mapToLong(topic -> written.getOrDefault(topic, 0L))
-                    .sum();
-            if (!last(table).holds(version, untilMs)) {
-                counts.put(
-                        table,
-                        new Count(
-                                version,
-                                database.unlessRefused(() -> count(table)).orElse(-1L),
-                                clockMs.getAsLong()));
-                if (clockMs.getAsLong() >= untilMs) {
-                    return;
-                }
+            Set<String> topics = tables.getOrDefault(table, Set.of());
+            long version = versions.applyAsLong(topics);
+            Count before = last(table);
+            if (version == before.version && ++unchanged > UNCHANGED_PER_ROUND) {
+                continue;
             }
+            long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
+            // Another task may have deleted the rows during the count.
+            if (before.rows > 0 && rows <= 0 && versions().applyAsLong(topics) == before.version) {
+                reportLoss(table, topics, rows == 0);
+            }
+            counts.put(table, new Count(version, rows, clockMs.getAsLong()));
+            if (clockMs.getAsLong() >= untilMs) {
+                return;
+            }
+        }
+    }
+
+    private ToLongFunction<Set<String>> versions() {
+        Map<String, Long> written = new HashMap<>();
+        offsets.written().forEach((partition, next) -> written.merge(partition.topic(), next, Long::sum));
+        return topics -> topics.stream()
+                .mapToLong(topic -> written.getOrDefault(topic, 0L))
+                .sum();
+    }
+
+    /** A table without a key may be a queue that its reader empties. */
+    private void reportLoss(TableName name, Set<String> topics, boolean isEmpty) {
+        Catalog.Table table = database.catalog().find(name);
+        if (table == null || (isEmpty && !table.primaryKey().isEmpty())) {
+            topics.forEach(topic -> Code.NEEDS_REPAIR.warn(
+                    "Table {} was {} in the target; millrace verify --repair writes its rows again.",
+                    Term.table(topic).as(name.toString()),
+                    table == null ? "dropped" : "emptied"));
         }
     }
 

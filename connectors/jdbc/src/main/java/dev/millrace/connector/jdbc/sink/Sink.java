@@ -181,7 +181,7 @@ public final class Sink implements TableWriter {
                 writer.replacement().prepare(worker);
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
-            stored.putAll(partitions.open(assigned, topicIds, worker::exists));
+            stored.putAll(partitions.open(assigned, topicIds, worker));
         });
         return stored;
     }
@@ -322,7 +322,7 @@ public final class Sink implements TableWriter {
             partitions.reload();
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
-            if (reports != null) {
+            if (reports != null && !writer.replacement().isActive()) { // Old rows go without any record.
                 reports.update(ownTopics);
             }
         } catch (JdbiException e) {

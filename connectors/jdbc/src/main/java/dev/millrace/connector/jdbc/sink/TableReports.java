@@ -43,13 +43,13 @@ final class TableReports {
     void update(Set<String> ownTopics) {
         Map<String, Long> asOfMs = figures.freshness();
         long nowMs = clockMs.getAsLong();
-        if (asOfMs == null || nowMs < retryMs) {
+        if (asOfMs == null) {
             return;
         }
         try {
             Map<TableName, Set<String>> tables = tablesOf(ownTopics);
             figures.setRows(counts.update(tables));
-            if (freshness != null) {
+            if (freshness != null && nowMs >= retryMs) {
                 freshness.update(tables, asOfMs, nowMs);
             }
         } catch (JdbiException | ProblemException e) {

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sql;
 /** The names of the tables that sinks keep for themselves. */
 public final class OwnTables {
     public static final String OFFSETS = "MILLRACE_SINK_OFFSETS";
-    public static final String FRESHNESS = "MILLRACE_FRESHNESS";
+    public static final String FRESHNESS = "millrace_freshness";
 
     private OwnTables() {}
 

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -139,11 +140,20 @@ final class FileTableWriter implements TableWriter {
             context.timeout(OUTAGE_PAUSE_MS);
             throw report(e);
         }
+        tellOpenFiles();
         partitions.forEach((partition, files) -> {
             if (files.takeRewind()) {
                 context.offset(partition, 0);
             }
         });
+    }
+
+    private void tellOpenFiles() {
+        OptionalLong oldestMs = partitions.values().stream()
+                .filter(PartitionOutput::hasOpenRecords)
+                .mapToLong(PartitionOutput::openedMs)
+                .min();
+        worker.figures().setGathering(() -> oldestMs.isEmpty() ? 0 : clockMs.getAsLong() - oldestMs.getAsLong());
     }
 
     /** Asks the worker to tell when the successors of retired files are complete. If it can't, these files go at once. */
@@ -222,6 +232,7 @@ final class FileTableWriter implements TableWriter {
                 committable.put(partition, safe == offset.offset() ? offset : new OffsetAndMetadata(safe));
             }
         });
+        tellOpenFiles();
         return committable;
     }
 

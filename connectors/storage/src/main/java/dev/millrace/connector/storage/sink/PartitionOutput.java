@@ -78,6 +78,10 @@ abstract sealed class PartitionOutput permits PartitionFiles, TableFile {
     /** Returns whether records have been taken that the finished files lack. */
     abstract boolean hasOpenRecords();
 
+    final long openedMs() {
+        return openedMs;
+    }
+
     /** Starts the age of the files that this record opens. */
     final void onFirstOpen(SinkRecord record) {
         firstOpen = record.originalKafkaOffset();
