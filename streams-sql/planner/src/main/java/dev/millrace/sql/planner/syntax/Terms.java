@@ -84,8 +84,9 @@ public final class Terms {
             return new Term.Call("LIST", all(list), line);
         } else if (node.isA(SqlKind.QUERY)) {
             return new Term.Subquery(node, line);
-        } else if (node instanceof SqlWindow window && window.getRefName() == null) {
-            return call("WINDOW", of(window.getPartitionList()), of(window.getOrderList()));
+        } else if (node instanceof SqlWindow window) {
+SqlIdentifier base = window.getRefName();
+return call("WINDOW", of(window.getPartitionList()), of(window.getOrderList()), text(base == null ? "" : base.getSimple(), line));
         } else if (node instanceof SqlCase choice) {
             List<Term> operands = new ArrayList<>();
             for (int at = 0; at < choice.getWhenOperands().size(); at++) {
@@ -107,7 +108,7 @@ public final class Terms {
                 default -> readCall(call, line);
             };
         }
-        throw new SqlException("parameters and named windows are not supported: write them out");
+        throw new SqlException("parameters are not supported: write them out");
     }
 
     private static Term readCall(SqlCall call, int line) {

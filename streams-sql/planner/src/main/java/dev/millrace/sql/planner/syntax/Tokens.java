@@ -23,7 +23,8 @@ import org.apache.calcite.sql.parser.impl.Token;
  * (a) + b              (a)[GROUP()] + b          Calcite's tree has no parentheses
  * DISTINCT ON (a) b    DISTINCT_ON(a), b
  * f(a) WITH ORDINALITY f(a, ORDINALITY())
- * f(a ORDER BY b)      f(a, SORTED() OVER (ORDER BY b))
+ * f(a ORDER BY b)      f(a, SORTED() OVER (ORDER BY b))    also for WITHIN GROUP
+ * ORDER BY a ROWS ...  ORDER BY a, FRAME(...)   see WindowTokens
  * unnest(a)            unnest('', a)             in FROM, the grammar takes no call as the first argument
  * </pre>
  */
@@ -59,7 +60,7 @@ final class Tokens {
         return Words.unexpected(token.image.isEmpty() ? "" : written.get(token.beginColumn), token.beginLine);
     }
 
-    private void translateNext() {
+    void translateNext() {
         if (translatePhrase()) {
             return;
         }
@@ -116,11 +117,8 @@ final class Tokens {
         } else if (words.peek(-1).equals("as") && words.peek(0).matches("not|materialized")) {
             // A hint for PostgreSQL's planner, before a query of WITH.
             return words.skip("not", "materialized") || (words.peek(1).equals("(") && words.skip("materialized"));
-        } else if (words.peek(0).matches("rows|range")
-                && depth > 0
-                && afterOperand
-                && words.peek(1).matches("between|unbounded|\\d+")) {
-            throw new SqlException("OVER with a frame is not supported: use HOP and GROUP BY");
+} else if (words.peek(-1).equals(")") && words.skip("ignore", "nulls", "over")) {
+throw new SqlException("IGNORE NULLS is not supported: filter the rows in a subquery");
         } else {
             // A function in FROM is always lateral.
             return Words.isName(words.peek(1)) && words.peek(2).equals("(") && words.skip("lateral");
@@ -198,8 +196,10 @@ final class Tokens {
         if (++depth > DEPTH_MAX) {
             throw new SqlException("parentheses are nested deeper than " + DEPTH_MAX + ": name some parts with WITH");
         }
-        signs("(");
-        String name = String.valueOf(function.image);
+        boolean isWindow = function.image == null && WindowTokens.beginsAt(words);
+signs("(");
+if (isWindow) { new WindowTokens(words, this).translate(); }
+String name = String.valueOf(function.image);
         if (name.equals("trim")) {
             function.image = TRIMS.containsKey(words.peek(0)) ? TRIMS.get(words.take()) : "btrim";
             words.skip("from");
@@ -218,10 +218,7 @@ final class Tokens {
                 function.image = "CAST";
                 signs(",");
                 text(type(words.takeName()));
-            } else if (name.equals("string_agg") && !isSorted && words.skip("order", "by")) {
-                signs(",");
-                marker("SORTED");
-                signs("over", "(", "order", "by");
+            } else if (name.endsWith("_agg") && !isSorted && words.skip("order", "by")) { beginOrder();
                 isSorted = true;
             } else if (function.image != null && words.skip("order", "by")) {
                 throw new SqlException(Text.of(
@@ -241,9 +238,12 @@ final class Tokens {
                 translateNext();
             }
         }
-        if (isSorted) {
-            signs(")");
-        }
+        if (!isSorted && words.skip("within", "group", "(", "order", "by")) {
+beginOrder();
+isSorted = true;
+while (!words.skip(")")) { translateNext(); }
+}
+if (isSorted) { signs(")"); }
         if (words.skip("with", "ordinality")) {
             signs(",");
             marker("ORDINALITY");
@@ -252,7 +252,15 @@ final class Tokens {
         depth--;
     }
 
-    private void operator(String sign) {
+    private void beginOrder() {
+if (afterOperand) { signs(","); }
+marker("SORTED");
+signs("over", "(", "order", "by");
+}
+
+boolean isAfterOperand() { return afterOperand; }
+
+private void operator(String sign) {
         closeGroup();
         signs("+");
         marker("OPERATOR", sign);
@@ -279,15 +287,15 @@ final class Tokens {
         signs(")");
     }
 
-    private Token name(String name) {
+    Token name(String name) {
         return add(SqlParserImplConstants.IDENTIFIER, name);
     }
 
-    private void text(String text) {
+    void text(String text) {
         add(SqlParserImplConstants.QUOTED_STRING, "'" + text.replace("'", "''") + "'");
     }
 
-    private void signs(String... signs) {
+    void signs(String... signs) {
         for (String sign : signs) {
             add(Keywords.kindOf(sign), sign);
             afterOperand = Set.of(")", "]", "end", "null", "true", "false").contains(sign);
