@@ -52,7 +52,7 @@ public final class ChecksQuery {
         var count = new Aggregate(
                 check.root(),
                 List.of(),
-                List.of(new Aggregate.Call(Aggregate.Kind.COUNT, null, false, null, failures)));
+                List.of(new Aggregate.Call(Aggregate.Kind.COUNT, null, false, null, failures, null)));
         return new Node.Project(
                 count, List.of(text(check.name()), new Expression.Reference(0, failures.type()), text(null)), COLUMNS);
     }

@@ -116,6 +116,10 @@ public final class QueryTasks {
             for (StreamTask task : tasks) {
                 task.graph().afterStep(0);
                 task.flush();
+                while (complete && task.graph().hasDeferredWork()) {
+                    task.graph().beforeCommit();
+                    task.flush();
+                }
                 if (complete) {
                     task.closeWindows(
                             task.partitions().stream().collect(toMap(each -> each, each -> CatchUp.END)),

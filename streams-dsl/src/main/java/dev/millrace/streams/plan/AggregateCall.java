@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param argument null to count rows
  * @param filter a column that must be true
  * @param scalesDiffer whether the call sums decimals that each have their own scale
+ * @param orderedSet null unless it is a percentile or a mode
  */
 public record AggregateCall(
         Kind kind,
@@ -17,7 +18,11 @@ public record AggregateCall(
         boolean distinct,
         @Nullable Integer filter,
         ValueType result,
-        boolean scalesDiffer) {
+        boolean scalesDiffer,
+        @Nullable OrderedSet orderedSet) {
+
+    /** @param fraction of a percentile */
+    public record OrderedSet(double fraction, boolean descending) {}
 
     /** A joined text is cut soon after this length. Its reader must refuse a longer one. */
     public static final int TEXT_LENGTH_MAX = 1 << 24;
@@ -28,7 +33,10 @@ public record AggregateCall(
         MIN,
         MAX,
         /** Takes lists that end with a text and its delimiter, which may be null. Joins the texts in the order of the lists. */
-        STRING_AGG
+        STRING_AGG,
+        PERCENTILE_CONT,
+        PERCENTILE_DISC,
+        MODE
     }
 
     /** Returns the call's value in a row, or null if the row does not count. */
@@ -50,6 +58,6 @@ public record AggregateCall(
 
     /** Returns whether a count and one value can stand for a part of a group. */
     public boolean isMergeable(boolean retracts) {
-        return isExtreme() ? !retracts : !distinct && kind != Kind.STRING_AGG;
+        return isExtreme() ? !retracts : !distinct && kind != Kind.STRING_AGG && orderedSet == null;
     }
 }

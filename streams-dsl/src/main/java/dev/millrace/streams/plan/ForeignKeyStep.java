@@ -25,9 +25,6 @@ public sealed interface ForeignKeyStep extends Step {
      */
     record Respond(ForeignKey join, StoreSpec subscriptions, boolean selfJoin) implements ForeignKeyStep {
 
-        /** Names the committed number of requests that a task has sent to itself and has yet to process. */
-        public static final char DEFERRED_TAG = '+';
-
         @Override
         public List<StoreSpec> stores() {
             return List.of(subscriptions);

@@ -8,6 +8,7 @@ import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.Header;
@@ -206,6 +207,14 @@ public sealed interface RelationStep extends Step {
                     null);
         }
     }
+
+    /**
+     * Adds a column for each call to every row.
+     *
+     * @param order returns a row's sort key within its group
+     */
+    record Over(State state, int[] groups, Function<@Nullable Object[], byte[]> order, List<OverCall> calls)
+            implements Stateful {}
 
     /** Adds the start and the end of its session to each row. If the state expires, the parent only adds rows, and each is sent when its session has ended. */
     record Sessions(State state, int[] groups, int time, long gapMs) implements Stateful {

@@ -2,10 +2,10 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Caller;
+import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.window.WindowQueries;
-import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
@@ -286,7 +286,7 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean hasDeferredWork() {
-        return isBackfilling() || numbers.hasPositive(ForeignKeyStep.Respond.DEFERRED_TAG);
+        return isBackfilling() || numbers.hasPositive(CommittedLong.DEFERRED_TAG);
     }
 
     @Override

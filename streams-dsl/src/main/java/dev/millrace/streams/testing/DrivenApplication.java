@@ -331,6 +331,7 @@ final class DrivenApplication {
         if (!flushed) {
             return;
         }
+        tasks.forEach(task -> task.chain().beforeCommit());
         tasks.forEach(DrivenTask::commit);
         uncommitted.forEach(this::append);
         uncommitted.clear();

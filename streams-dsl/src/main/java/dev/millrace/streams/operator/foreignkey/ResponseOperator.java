@@ -33,7 +33,7 @@ final class ResponseOperator extends Operator {
         this.format = new JoinFormat(setup, step.join());
         this.subscriptions = setup.openStore(step.subscriptions(), Subscriptions::new);
         this.deferred = setup.sideOutput(Side.DEFERRED);
-        this.deferredCount = setup.committedLong(step.subscriptions(), ForeignKeyStep.Respond.DEFERRED_TAG, 0);
+        this.deferredCount = setup.committedLong(step.subscriptions(), CommittedLong.DEFERRED_TAG, 0);
         TableOperator right = setup.parentTable(1);
         right.sendOldValues(true); // A filter upstream then sends no needless deletions.
         this.rightRows = right.sentRows();

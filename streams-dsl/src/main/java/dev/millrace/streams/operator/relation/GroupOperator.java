@@ -15,7 +15,6 @@ import java.math.RoundingMode;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -105,6 +104,9 @@ final class GroupOperator extends StatefulOperator {
             SortKeys.write(value, call.kind() == Kind.MAX, false, order);
             bag(group, at, deadlineMs).add(Member.of(order.toBytes(), new Object[] {value}), weight);
             return weight;
+        } else if (call.orderedSet() != null) {
+            new OrderedSets(store, key(group, at, deadlineMs), call).add(value, weight);
+            return weight;
         } else if (call.kind() == Kind.STRING_AGG) {
             List<?> parts = (List<?>) value;
             Object[] item = parts.subList(parts.size() - 2, parts.size()).toArray();
@@ -136,7 +138,11 @@ final class GroupOperator extends StatefulOperator {
     }
 
     private RowBag bag(Group group, int call, long deadlineMs) {
-        return store.bag(store.key(deadlineMs, GROUPS + 1 + call, requireNonNull(group.columns), allColumns));
+        return store.bag(key(group, call, deadlineMs));
+    }
+
+    private byte[] key(Group group, int call, long deadlineMs) {
+        return store.key(deadlineMs, GROUPS + 1 + call, requireNonNull(group.columns), allColumns);
     }
 
     /** Returns 1 for a value's first copy, -1 for the removal of its last, and else 0. */
@@ -173,6 +179,10 @@ final class GroupOperator extends StatefulOperator {
                 case COUNT -> group.counts[at];
                 case SUM -> value == null ? null : Sums.result(value, calls[at].result());
                 case MIN, MAX -> value;
+                case PERCENTILE_CONT, PERCENTILE_DISC, MODE ->
+                    group.counts[at] == 0
+                            ? null
+                            : new OrderedSets(store, key(group, at, deadlineMs), calls[at]).result(group.counts[at]);
                 case STRING_AGG -> joined(bag(group, at, deadlineMs), calls[at].distinct());
             };
         }
@@ -180,19 +190,14 @@ final class GroupOperator extends StatefulOperator {
     }
 
     private static @Nullable String joined(RowBag items, boolean distinct) {
-        var text = new StringBuilder();
-        boolean[] isFirst = {true};
+        var text = new JoinedText();
         items.scan(item -> {
-            for (long left = distinct ? 1 : item.copies;
-                    left > 0 && text.length() <= AggregateCall.TEXT_LENGTH_MAX;
-                    left--) {
-                text.append(isFirst[0] ? "" : Objects.toString(item.row()[1], ""))
-                        .append(item.row()[0]);
-                isFirst[0] = false;
+            for (long left = distinct ? 1 : item.copies; left > 0 && text.hasRoom(); left--) {
+                text.add(Arrays.asList(item.row()));
             }
-            return text.length() <= AggregateCall.TEXT_LENGTH_MAX;
+            return text.hasRoom();
         });
-        return isFirst[0] ? null : text.toString();
+        return text.result();
     }
 
     @Override

@@ -36,6 +36,8 @@ public final class RelationOperators {
             return new GroupOperator(setup, aggregate);
         } else if (step instanceof RelationStep.Top top) {
             return new TopOperator(setup, top);
+        } else if (step instanceof RelationStep.Over over) {
+            return new OverOperator(setup, over);
         } else if (step instanceof RelationStep.Sessions sessions) {
             return sessions.expires()
                     ? new FinalSessionOperator(setup, sessions)

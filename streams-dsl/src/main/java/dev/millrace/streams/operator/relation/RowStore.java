@@ -215,6 +215,17 @@ final class RowStore implements RestorableStore, TableOwner {
         }
     }
 
+    /** Moves all entries to the disk if they take far too much memory, and returns whether it did. It counts as a flush. */
+    boolean spillIfFull(long nowMs) {
+        if (cachedBytes <= CACHED_BYTES_MAX + CACHED_BYTES_MAX / 2) {
+            return false;
+        }
+        flush(nowMs);
+        evict();
+        table.spill();
+        return true;
+    }
+
     @Override
     public void restore(List<ConsumerRecord<byte[], byte[]>> records) {
         records.forEach(record -> table.restore(record.key(), record.value()));

@@ -2,7 +2,7 @@ package dev.millrace.streams.process.progress;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.plan.ForeignKeyStep;
+import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.plan.TopicFlow;
 import java.util.HashMap;
 import java.util.List;
@@ -84,8 +84,7 @@ public final class CatchUp {
     /** Returns whether the task has yet to send some results of the records before its offsets. */
     private static boolean hasDeferredWork(@Nullable OffsetAndMetadata committed) {
         return OffsetMetadata.numbers(committed).entrySet().stream()
-                .anyMatch(number ->
-                        number.getKey().indexOf(ForeignKeyStep.Respond.DEFERRED_TAG) >= 0 && number.getValue() > 0);
+                .anyMatch(number -> number.getKey().indexOf(CommittedLong.DEFERRED_TAG) >= 0 && number.getValue() > 0);
     }
 
     private void advance(TopicPartition partition, long committed, Target latest) {

@@ -5,7 +5,6 @@ import static dev.millrace.streams.process.progress.CatchUp.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.operator.CommittedLong;
-import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.TopicFlow;
 import dev.millrace.streams.plan.TopicFlow.Feed;
 import dev.millrace.streams.plan.TopicFlow.Holder;
@@ -104,7 +103,7 @@ class CatchUpTest {
     void time_stands_still_below_a_task_with_deferred_work() {
         CatchUp catchUp = twoLevels(Set.of());
         var numbers = new CommittedNumbers(List.of(), CommittedNumbers.Overflow.REFUSE);
-        CommittedLong deferred = numbers.open("subscriptions", ForeignKeyStep.Respond.DEFERRED_TAG, 1);
+        CommittedLong deferred = numbers.open("subscriptions", CommittedLong.DEFERRED_TAG, 1);
         committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
         assertThat(quietAsOf(catchUp, 100)).isEqualTo(UNKNOWN);
         deferred.set(0);

@@ -129,8 +129,20 @@ record RandomExpressions(Random random, RandomQueries queries) {
         String filter = oneIn(4) ? " FILTER (WHERE " + of(Type.BOOLEAN, scope, 1, 0) + ")" : "";
         Function<String, String> call = name -> name + "(" + distinct + argument + ")" + filter;
         boolean exact = column.type == Type.INTEGER || column.type == Type.NUMERIC;
-        int kind = random.nextInt(7);
-        if (kind < 2) {
+        int kind = random.nextInt(10);
+        String within = " WITHIN GROUP (ORDER BY " + argument + queries.direction() + ")" + filter;
+        String fraction = pick(List.of("(0)", "(0.25)", "(0.5)", "(1)"));
+        if (kind == 7) {
+            return new Value((oneIn(2) ? "mode()" : "percentile_disc" + fraction) + within, column.type, false);
+        } else if (kind == 8 && exact) {
+            return new Value("percentile_cont" + fraction + within, Type.FLOAT, false);
+        } else if (kind == 9 && column.type == Type.INTEGER) {
+            return new Value(
+                    "array_agg(%s(%s)::int ORDER BY (%2$s)::int%s)%s"
+                            .formatted(distinct, argument, queries.direction(), filter),
+                    Type.ARRAY,
+                    false);
+        } else if (kind < 2) {
             return new Value(kind == 0 ? "count(*)" + filter : call.apply("count"), Type.INTEGER, false);
         } else if (kind < 4 && (exact || column.type == Type.FLOAT)) {
             return new Value(

@@ -94,9 +94,16 @@ final class RandomQueries {
         if (write.oneIn(3)) {
             visible.clear();
             Stream.generate(() -> group(from)).limit(random.nextInt(3)).forEach(visible::add);
-            rest += visible.isEmpty()
-                    ? " GROUP BY ()"
-                    : " GROUP BY " + visible.stream().map(Value::sql).collect(joining(", "));
+            String groups = visible.stream().map(Value::sql).collect(joining(", "));
+            if (!visible.isEmpty() && write.oneIn(3)) {
+                rest += " GROUP BY "
+                        + write.pick(List.of("ROLLUP (%s)", "CUBE (%s)", "GROUPING SETS (%s, (), ())"))
+                                .formatted(groups);
+                visible.replaceAll(group -> new Value(group.sql(), group.type(), false));
+                visible.add(new Value("grouping(" + groups + ")", INTEGER, false));
+            } else {
+                rest += " GROUP BY " + (visible.isEmpty() ? "()" : groups);
+            }
             Stream.generate(() -> write.aggregate(from.values)).limit(4).forEach(visible::add);
             rest += write.oneIn(3) ? " HAVING " + write.of(BOOLEAN, visible, 1, levels) : "";
         }
@@ -193,7 +200,9 @@ final class RandomQueries {
             String alias = "n" + aliases++;
             return new Item(source.name + " " + alias, columns(alias, source.types));
         } else if (levels > 0 && write.oneIn(3)) {
-            return write.oneIn(2) ? subquery("", outer, levels - 1) : best(outer, levels - 1);
+            return write.oneIn(3)
+                    ? framed(subquery("", outer, levels - 1))
+                    : write.oneIn(2) ? subquery("", outer, levels - 1) : best(outer, levels - 1);
         }
         return table(write.pick(RandomTables.TABLES.names()));
     }
@@ -211,6 +220,20 @@ final class RandomQueries {
         List<Type> types = someTypes();
         String alias = "q" + aliases++;
         return new Item("%s(%s) %s".formatted(prefix, query(types, outer, levels), alias), columns(alias, types));
+    }
+
+    /** Returns a query with one function with OVER, straight on a table. */
+    String framedTable() {
+        return "SELECT * FROM " + framed(table(write.pick(RandomTables.TABLES.names()))).sql;
+    }
+
+    private Item framed(Item rows) {
+        List<Value> all = both(rows.values, List.of(new RandomWindows(random, write, this, rows.values).call()));
+        String alias = "o" + aliases++;
+        return new Item(
+                "(SELECT %s FROM %s) %s"
+                        .formatted(list(all.size(), at -> all.get(at).sql() + " AS c" + at), rows.sql, alias),
+                columns(alias, all.stream().map(Value::type).toList()));
     }
 
     /** Ranks by all columns where ties would leave a choice. */

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomQueriesTest {
 
     private static final int COMMITS = 8;
+    private static final int FEW_ROWS = 8;
 
     private static Postgres postgres;
 
@@ -62,7 +63,18 @@ class RandomQueriesTest {
         String views = IntStream.range(0, 1 + random.nextInt(2))
                 .mapToObj(at -> "CREATE VIEW v" + at + " AS " + queries.view("v" + at) + ";\n")
                 .collect(joining());
-        check(views, random.nextBoolean() ? 1 : 3, random, "seed " + seed);
+        check(views, random.nextBoolean() ? 1 : 3, FEW_ROWS, random, "seed " + seed);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void so_do_frames_in_partitions_of_several_pages(int seed) throws SQLException {
+        var random = new Random(new SplittableRandom(seed).nextLong());
+        var queries = new RandomQueries(random);
+        String views = IntStream.range(0, 4)
+                .mapToObj(at -> "CREATE VIEW v" + at + " AS " + queries.framedTable() + ";\n")
+                .collect(joining());
+        check(views, 1 + random.nextInt(2), 80, random, "seed " + seed);
     }
 
     static Stream<String> forms() throws IOException {
@@ -73,12 +85,18 @@ class RandomQueriesTest {
     @MethodSource("forms")
     void so_do_the_rarer_forms(String sql) throws SQLException {
         for (int partitions = 1; partitions <= 2; partitions++) {
-            check("CREATE VIEW v AS " + sql + ";\n", partitions, new Random(partitions), partitions + " partitions");
+            check(
+                    "CREATE VIEW v AS " + sql + ";\n",
+                    partitions,
+                    FEW_ROWS,
+                    new Random(partitions),
+                    partitions + " partitions");
         }
     }
 
-    private static void check(String views, int partitions, Random random, String name) throws SQLException {
-        var tables = new RandomTables(random);
+    private static void check(String views, int partitions, int rowsMax, Random random, String name)
+            throws SQLException {
+        var tables = new RandomTables(random, rowsMax);
         postgres.peer.execute("BEGIN");
         try {
             postgres.peer.execute(views);
@@ -96,7 +114,7 @@ class RandomQueriesTest {
     private static void compare(QueryPlan plan, RandomTables tables, Random random) throws SQLException {
         try (var query = new QueryDriver(plan, Map.of(), 1 + random.nextInt(2))) {
             for (int commit = 0; commit < COMMITS; commit++) {
-                for (int changes = commit == 1 ? 40 : random.nextInt(12); changes > 0; changes--) {
+                for (int changes = commit == 1 ? 5 * tables.rowsMax : random.nextInt(12); changes > 0; changes--) {
                     tables.change(query);
                     switch (random.nextInt(40)) {
                         case 0 -> query.crash();

@@ -37,12 +37,13 @@ final class RandomTables {
             .with("keyless", DEFINITION, true)
             .with("events", DEFINITION, false);
 
-    private static final int ROWS_MAX = 8;
+    final int rowsMax;
 
     private final Random random;
     private final Map<String, Map<Long, Map<String, String>>> rows = new TreeMap<>();
 
-    RandomTables(Random random) {
+    RandomTables(Random random, int rowsMax) {
+        this.rowsMax = rowsMax;
         this.random = random;
         TABLES.names().forEach(name -> rows.put(name, new TreeMap<>()));
     }
@@ -62,14 +63,14 @@ final class RandomTables {
     void change(QueryDriver query) {
         Table table = TABLES.table(TABLES.names().get(random.nextInt(rows.size())));
         Map<Long, Map<String, String>> present = rows.get(table.name());
-        long id = table.changing() ? random.nextInt(ROWS_MAX) : present.size();
+        long id = table.changing() ? random.nextInt(rowsMax) : present.size();
         if (table.changing() && random.nextInt(4) == 0) {
             present.remove(id);
             query.delete(table.name(), id);
-        } else if (id < ROWS_MAX) {
+        } else if (id < rowsMax) {
             // An update of a few columns, or a near copy of another row.
             Map<String, String> row = new LinkedHashMap<>(
-                    present.getOrDefault(random.nextBoolean() ? id : random.nextInt(ROWS_MAX), Map.of()));
+                    present.getOrDefault(random.nextBoolean() ? id : random.nextInt(rowsMax), Map.of()));
             int share = random.nextInt(COLUMNS.size());
             COLUMNS.stream()
                     .filter(column -> !row.containsKey(column.name) || random.nextInt(COLUMNS.size()) < share)

@@ -14,20 +14,33 @@ public record Aggregate(Node input, List<Integer> groups, List<Call> calls) impl
         MIN,
         MAX,
         /** Takes arrays of text: sort keys, then a value and its delimiter. */
-        STRING_AGG
+        STRING_AGG,
+        PERCENTILE_CONT,
+        PERCENTILE_DISC,
+        MODE;
+
+        /** Returns whether it needs all values of a group, so that it can't be computed from the results of its parts. */
+        public boolean needsAllValues() {
+            return this != COUNT && this != SUM && this != MIN && this != MAX;
+        }
     }
+
+    /** @param fraction of a percentile */
+    public record OrderedSet(double fraction, boolean descending) {}
 
     /**
      * @param argument null for {@code count(*)}
      * @param filter a column that must be true
      * @param result for a sum, a bigint, a decimal, a float or a duration; the sum of bigints is a decimal
+     * @param orderedSet null unless it is a percentile or a mode
      */
     public record Call(
             Kind kind,
             @Nullable Integer argument,
             boolean distinct,
             @Nullable Integer filter,
-            Column result) {}
+            Column result,
+            @Nullable OrderedSet orderedSet) {}
 
     @Override
     public List<Column> columns() {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(Join.class),
     @JsonSubTypes.Type(Aggregate.class),
     @JsonSubTypes.Type(Rank.class),
+    @JsonSubTypes.Type(Over.class),
     @JsonSubTypes.Type(Window.class),
     @JsonSubTypes.Type(Session.class)
 })
@@ -29,7 +30,7 @@ public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Un
     List<Node> inputs();
 
     /** A node with one input. Unless it says otherwise, it has the input's columns, and adds its own behind them. */
-    sealed interface Unary extends Node permits Filter, Project, Unnest, Aggregate, Rank, Window, Session {
+    sealed interface Unary extends Node permits Filter, Project, Unnest, Aggregate, Rank, Over, Window, Session {
 
         Node input();
 

@@ -3,6 +3,7 @@ package dev.millrace.sql.translate;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
 
@@ -22,7 +23,9 @@ record Changes(EventTimes times) {
                 && (join.lookup() || (join.kind() != Join.Kind.INNER && join.kind() != Join.Kind.SEMI))) {
             return !join.lookup();
         }
-        return node instanceof Rank || node.inputs().stream().anyMatch(this::retracts);
+        return node instanceof Rank
+                || node instanceof Over
+                || node.inputs().stream().anyMatch(this::retracts);
     }
 
     /** Returns whether the node or one below it has results of several rows. */
@@ -30,6 +33,7 @@ record Changes(EventTimes times) {
         return node instanceof Join
                 || node instanceof Aggregate
                 || node instanceof Rank
+                || node instanceof Over
                 || node instanceof Session
                 || node.inputs().stream().anyMatch(Changes::combinesRows);
     }

@@ -6,6 +6,7 @@ import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
@@ -177,7 +178,7 @@ final class EventTimes {
             return lagOfOwnColumnMs(node, column);
         }
         Long lagMs = lagMs(passed.node(), passed.column());
-        if (lagMs == null || node instanceof Session) {
+        if (lagMs == null || node instanceof Session || node instanceof Over) {
             return null;
         } else if (node instanceof Join join) {
             return lagBehindJoinMs(join, passed, lagMs);

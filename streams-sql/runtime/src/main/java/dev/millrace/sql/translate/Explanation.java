@@ -2,13 +2,16 @@ package dev.millrace.sql.translate;
 
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Frame;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Table;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -72,15 +75,29 @@ public final class Explanation {
                     .anyMatch(call -> (call.kind() == Aggregate.Kind.MIN || call.kind() == Aggregate.Kind.MAX)
                             ? retracts
                             : call.distinct() || call.kind() == Aggregate.Kind.STRING_AGG);
+            if (aggregate.calls().stream().anyMatch(call -> call.orderedSet() != null)) {
+                return keeps("all values", node);
+            }
             return hasValues
                     ? keeps("each distinct value", node)
                     : aggregate.groups().isEmpty() ? "keeps one row" : keeps("a row for each group", node);
+        } else if (node instanceof Over over) {
+            return keeps("all rows", node) + costOf(over);
         } else if (node instanceof Rank rank) {
             return changes.retracts(rank.input())
                     ? keeps("all rows", node)
                     : rank.groups().isEmpty() ? "keeps the best rows" : keeps("the best rows of each group", node);
         }
         return node instanceof Session ? keeps("all rows", node) : null;
+    }
+
+    /** Names the rows that one change may reach, unless they are its neighbours. */
+    private static String costOf(Over over) {
+        List<Frame> frames = over.calls().stream().map(Over.Call::frame).toList();
+        boolean later = frames.stream().anyMatch(frame -> frame.start() == null || frame.unit() == Frame.Unit.MONTHS);
+        boolean earlier = frames.stream().anyMatch(frame -> frame.end() == null || frame.unit() == Frame.Unit.MONTHS);
+        String which = later && earlier ? "" : later ? "later " : "earlier ";
+        return later || earlier ? "; can be expensive: a change may reach all " + which + "rows of its partition" : "";
     }
 
     private @Nullable String stateOfSides(Join join) {

@@ -31,7 +31,12 @@ final class GroupTranslator {
                         call.filter(),
                         call.result().type().kind(),
                         call.kind() == Aggregate.Kind.SUM
-                                && call.result().type().scale() == SqlType.ANY_SCALE))
+                                && call.result().type().scale() == SqlType.ANY_SCALE,
+                        call.orderedSet() == null
+                                ? null
+                                : new AggregateCall.OrderedSet(
+                                        call.orderedSet().fraction(),
+                                        call.orderedSet().descending())))
                 .toList();
         boolean retracts = translation.changes.retracts(input);
         RelationStep.Deadline deadline = translation.times.deadline(input, groups);
@@ -75,7 +80,7 @@ final class GroupTranslator {
         return translation.placeBy(translation.rowsOf(input), rank.groups()).then(NodeText.name(rank), step);
     }
 
-    private static byte[] sortKey(@Nullable Object[] row, List<Rank.Order> order) {
+    static byte[] sortKey(@Nullable Object[] row, List<Rank.Order> order) {
         var out = new BinaryOutput(ORDER_BYTES);
         for (Rank.Order part : order) {
             SortKeys.write(row[part.column()], part.descending(), part.nullsFirst(), out);

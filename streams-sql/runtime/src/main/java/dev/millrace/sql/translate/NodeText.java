@@ -5,6 +5,7 @@ import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Window;
@@ -67,12 +68,10 @@ final class NodeText {
                     : list(aggregate.calls(), call -> ofCall(call, name))
                             + clause(" GROUP BY ", list(aggregate.groups(), name));
         } else if (node instanceof Rank rank) {
-            String over = clause("PARTITION BY ", list(rank.groups(), name))
-                    + clause(
-                            " ORDER BY ",
-                            list(rank.order(), part -> name.apply(part.column()) + (part.descending() ? " DESC" : "")));
-            return lower(rank.kind()) + "() OVER (" + over.strip() + ") "
+            return lower(rank.kind()) + "()" + ofWindow(rank.groups(), rank.order(), name) + " "
                     + (rank.first() == 1 ? "<= " : "BETWEEN " + rank.first() + " AND ") + rank.last();
+        } else if (node instanceof Over over) {
+            return list(over.calls(), call -> ofCall(call, name)) + ofWindow(over.groups(), over.order(), name);
         } else if (node instanceof Window window) {
             boolean hops = window.slideMs() != window.sizeMs();
             return (hops ? "HOP(" : "TUMBLE(") + name.apply(window.time()) + ", "
@@ -81,6 +80,18 @@ final class NodeText {
         var session = (Session) node;
         return "SESSION(" + name.apply(session.time()) + ", " + duration(session.gapMs()) + ")"
                 + clause(" PARTITION BY ", list(session.groups(), name));
+    }
+
+    private static String ofWindow(List<Integer> groups, List<Rank.Order> order, Function<Integer, String> name) {
+        String window = clause("PARTITION BY ", list(groups, name))
+                + clause(
+                        " ORDER BY ",
+                        list(order, part -> name.apply(part.column()) + (part.descending() ? " DESC" : "")));
+        return " OVER (" + window.strip() + ")";
+    }
+
+    private static String ofCall(Over.Call call, Function<Integer, String> name) {
+        return call.result().name() + (call.argument() == null ? "" : " of " + name.apply(call.argument()));
     }
 
     private static String ofCall(Aggregate.Call call, Function<Integer, String> name) {

@@ -3,6 +3,7 @@ package dev.millrace.sql.translate;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
@@ -44,6 +45,8 @@ public final class QueryTopology {
             return GroupTranslator.translate(aggregate, translation);
         } else if (node instanceof Rank rank) {
             return GroupTranslator.translate(rank, translation);
+        } else if (node instanceof Over over) {
+            return new OverTranslator(over).translate(translation);
         } else if (node instanceof Window window) {
             return WindowTranslator.translate(window, translation);
         }

@@ -19,9 +19,16 @@ public record Measure(
         Aggregate.Kind kind,
         @Nullable Expression argument,
         boolean distinct,
-        @Nullable Expression filter) {
+        @Nullable Expression filter,
+        Aggregate.@Nullable OrderedSet orderedSet) {
     public Measure(Aggregate.Kind kind, @Nullable Expression argument) {
-        this(kind, argument, false, null);
+        this(kind, argument, false, null, null);
+    }
+
+    /** Returns the value that a row adds, which is null for a row that the filter leaves out. */
+    public Expression filteredArgument() {
+        Expression value = argument == null ? Expressions.TRUE : argument;
+        return filter == null ? value : Expressions.call("case", filter, value);
     }
 
     public static List<Expression> inputsOf(Collection<Measure> measures) {

@@ -189,12 +189,12 @@ public sealed interface Relation {
 
     record Order(Expression value, boolean descending, boolean nullsFirst) {}
 
-    /** Numbers all rows. A filter above it must limit the number. */
-    record Ranked(Relation input, List<Reference> groups, List<Order> order, Rank.Kind kind, Reference number, int line)
+    /** Numbers all rows. A filter above it may limit the number, which saves much work. */
+    record Ranked(Relation input, List<Reference> groups, List<Order> order, Rank.Kind kind, Reference number)
             implements Unary {
         @Override
         public Relation on(Relation other, List<Reference> apart) {
-            return new Ranked(other, concat(groups, apart), order, kind, number, line);
+            return new Ranked(other, concat(groups, apart), order, kind, number);
         }
 
         @Override
@@ -205,6 +205,27 @@ public sealed interface Relation {
         @Override
         public List<Expression> expressions() {
             return concat(groups, Expressions.map(order, Order::value));
+        }
+    }
+
+    /** Adds the results of functions with OVER that share their groups and their order. */
+    record Framed(Relation input, List<Reference> groups, List<Order> order, Map<Reference, FramedCall> calls)
+            implements Unary {
+        @Override
+        public Relation on(Relation other, List<Reference> apart) {
+            return new Framed(other, concat(groups, apart), order, calls);
+        }
+
+        @Override
+        public Set<Reference> added() {
+            return calls.keySet();
+        }
+
+        @Override
+        public List<Expression> expressions() {
+            return concat(
+                    concat(groups, Expressions.map(order, Order::value)),
+                    calls.values().stream().flatMap(FramedCall::inputs).toList());
         }
     }
 

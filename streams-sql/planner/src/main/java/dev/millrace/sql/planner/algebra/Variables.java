@@ -67,6 +67,8 @@ public final class Variables {
         countOperator();
         if (relation instanceof Ranked ranked && ranked.kind() == Rank.Kind.ROW_NUMBER) {
             sharedRankings.add(ranked.number());
+        } else if (relation instanceof Relation.Framed framed) {
+            sharedRankings.addAll(framed.added());
         } else if (relation instanceof Source source) {
             count(source.node());
         }
@@ -75,8 +77,8 @@ public final class Variables {
     }
 
     /** Returns whether a ranking has several uses, all of which must pick the same ones of tied rows. */
-    public boolean isShared(Ranked ranked) {
-        return sharedRankings.contains(ranked.number());
+    public boolean isShared(Relation.Unary ranking) {
+        return sharedRankings.containsAll(ranking.added());
     }
 
     public void countOperator() {

@@ -105,11 +105,16 @@ final class Block {
     /** Aggregates the relation. Later terms can use only these values and the measures. */
     List<Reference> group(List<Expression> values, Map<Reference, Measure> measures) {
         List<Reference> columns = columns(values);
-        ungrouped.addAll(without(relation.outputs(), columns));
-        groups.putAll(zip(values, columns));
-        groups.keySet().removeIf(Expressions::isConstant);
-        relation = new Grouped(relation, columns.stream().distinct().toList(), measures);
+        replaceByGroups(new Grouped(relation, columns.stream().distinct().toList(), measures), zip(values, columns));
         return columns;
+    }
+
+    /** @param columns of the groups, by the values that they stand for */
+    void replaceByGroups(Grouped grouped, Map<Expression, Reference> columns) {
+        ungrouped.addAll(without(relation.outputs(), columns.values()));
+        groups.putAll(columns);
+        groups.keySet().removeIf(Expressions::isConstant);
+        relation = grouped;
     }
 
     /** Gives columns of the input a value for each group. */
@@ -180,7 +185,7 @@ final class Block {
     private Expression compute(Term term) {
         if (term instanceof Term.Value value) {
             return value.expression();
-        } else if (term instanceof Term.Subquery || term.is("EXISTS") || term.is("ANY")) {
+        } else if (term instanceof Term.Subquery || term.is("EXISTS") || term.is("ANY") || term.is("ARRAY_QUERY")) {
             return new Subqueries(this).value(term);
         } else if (Aggregates.isAggregate(term) || term.is("OVER") || TableFunctions.returnsSet(term)) {
             String name = (term.is("OVER") || term.is("FILTER") ? term.operand(0) : term).function();

@@ -2,7 +2,6 @@ package dev.millrace.sql.planner.bind;
 
 import static dev.millrace.sql.planner.algebra.Expressions.bigint;
 import static dev.millrace.sql.planner.algebra.Expressions.call;
-import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.requireOrder;
 
@@ -47,22 +46,8 @@ final class Rankings {
         return new Order(value, descending, item.is("NULLS FIRST") || item.is("DESC"));
     }
 
-    Reference over(Term over) {
-        Term function = over.operand(0);
-        Term window = over.operand(1);
-        Rank.Kind kind = KINDS.get(function.function());
-        if (kind == null) {
-            Unsupported.refuse(function.function());
-        }
-        if (kind == null || !function.operands().isEmpty() || !window.is("WINDOW")) {
-            throw function.refusal(
-                    "OVER (...) works only with row_number(), rank(), dense_rank() and aggregates: use a subquery");
-        }
-        Ranking ranking = new Ranking(
-                kind,
-                map(window.operand(0).operands(), term -> block.key(term, "PARTITION BY")),
-                map(window.operand(1).operands(), item -> orderOf(item, block.value(valueOf(item)))));
-        return numbers.computeIfAbsent(ranking, same -> add(ranking, function.line()));
+    Reference number(Rank.Kind kind, List<Expression> groups, List<Order> order, int line) {
+        return numbers.computeIfAbsent(new Ranking(kind, groups, order), ranking -> add(ranking, line));
     }
 
     void limit(List<Order> order, SqlOrderBy clause) {
@@ -96,7 +81,7 @@ final class Rankings {
                 block.queries.variables.create(ranking.kind.name().toLowerCase(Locale.ROOT), Expressions.BIGINT);
         List<Order> order = only(ranking.order, by -> !ranking.groups.contains(by.value()));
         order.forEach(by -> Block.at(line, () -> requireOrder(by.value(), "ORDER BY")));
-        block.relation = new Ranked(block.relation, groups, order, ranking.kind, number, line);
+        block.relation = new Ranked(block.relation, groups, order, ranking.kind, number);
         return number;
     }
 }

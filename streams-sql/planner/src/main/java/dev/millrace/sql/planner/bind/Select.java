@@ -2,11 +2,9 @@ package dev.millrace.sql.planner.bind;
 
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
-import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.replace;
 import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
 import static dev.millrace.sql.planner.algebra.Expressions.requireOrder;
-import static dev.millrace.sql.planner.algebra.Expressions.without;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.rows.type.ValueType;
@@ -59,25 +57,23 @@ final class Select {
         List<Term> later = Stream.of(map(items, Item::term), distinctOn, orderBy, List.of(qualify))
                 .flatMap(List::stream)
                 .toList();
-        List<Term> leaves = Aggregates.leavesOf(concat(later, List.of(having)));
+        Map<String, WindowClause> windows = WindowClause.byName(select.getWindowList());
+        List<Term> leaves = new ArrayList<>(Aggregates.leavesOf(concat(later, List.of(having))));
+        windows.values()
+                .forEach(window -> leaves.addAll(Aggregates.leavesOf(concat(window.partition(), window.order()))));
         if (select.getGroup() != null
                 || select.getHaving() != null
                 || leaves.stream().anyMatch(Aggregates::isAggregate)) {
-            List<Term> groups = Terms.all(select.getGroup()).stream()
-                    .filter(term -> !term.is("LIST"))
-                    .flatMap(term -> term.members().stream())
-                    .map(this::groupOf)
-                    .toList();
-            unnest(groups);
-            new Aggregates(block).group(groups, leaves);
+            List<List<Term>> sets =
+                    map(GroupingSets.expand(Terms.all(select.getGroup())), set -> map(set, this::groupOf));
+            sets.forEach(this::unnest);
+            new Aggregates(block).group(new GroupingSets(block, sets), leaves);
             block.filter(having);
         }
         List<Term> overs = later.stream()
                 .flatMap(term -> term.find(part -> part.is("OVER")).stream())
                 .toList();
-        List<Term> totals = only(overs, over -> Aggregates.isAggregate(over.operand(0)));
-        Aggregates.over(block, totals);
-        without(overs, totals).forEach(over -> block.bound.put(over, rankings.over(over)));
+        new WindowFunctions(block, rankings, windows).bind(overs);
         unnest(map(items, Item::term));
         List<Field> fields = map(items, this::fieldOf);
         Scope inputs = block.scope;

@@ -50,8 +50,9 @@ record SetOperations(Queries queries, Scope scope) {
         Expression isLeft = all.values().get(width);
         Reference left = queries.variables.create("left_rows", Expressions.BIGINT);
         Reference right = queries.variables.create("right_rows", Expressions.BIGINT);
-        List<Measure> counts =
-                map(List.of(isLeft, call("not", isLeft)), side -> new Measure(Aggregate.Kind.COUNT, null, false, side));
+        List<Measure> counts = map(
+                List.of(isLeft, call("not", isLeft)),
+                side -> new Measure(Aggregate.Kind.COUNT, null, false, side, null));
         Block block = new Block(
                 queries,
                 new Grouped(all.relation(), all.columns().subList(0, width), zip(List.of(left, right), counts)),

@@ -23,6 +23,7 @@ import dev.millrace.sql.planner.syntax.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlOrderBy;
 
 /** Turns the subqueries of a block's expressions into joins. */
 record Subqueries(Block block) {
@@ -53,6 +54,8 @@ record Subqueries(Block block) {
     Expression value(Term term) {
         if (term.is("EXISTS")) {
             return exists(block.subquery(term.operand(0)).relation());
+        } else if (term.is("ARRAY_QUERY")) {
+            return array(term.operand(0));
         } else if (!term.is("ANY")) {
             return single(withColumns(block.subquery(term), 1));
         }
@@ -138,6 +141,24 @@ record Subqueries(Block block) {
                 List.of(new Measure(Aggregate.Kind.COUNT, null), new Measure(Aggregate.Kind.MIN, ordered)));
         block.queries.variables.rename(results.get(0), "count");
         return Functions.cast(call("single_value", results.get(0), results.get(1)), value.type());
+    }
+
+    /** The order of this subquery counts, as does that of a query whose rows are shown. */
+    private Expression array(Term query) {
+        Queries queries = block.queries;
+        var shown = queries.shown;
+        queries.shown =
+                query instanceof Term.Subquery subquery && subquery.query() instanceof SqlOrderBy tail ? tail : null;
+        Rows rows = withColumns(block.subquery(query), 1);
+        List<Relation.Order> order = queries.shownOrder;
+        queries.shown = shown;
+        queries.shownOrder = List.of();
+        var calls = new AggregateCalls(block, false, null, measure -> total(rows.relation(), "array", List.of(measure))
+                .get(0));
+        return call(
+                "coalesce",
+                new ListAggregates(calls, order).bind("array_agg", rows.values()),
+                ListAggregates.text("{}"));
     }
 
     /** Adds aggregates over all rows of a subquery to each row of the block. */

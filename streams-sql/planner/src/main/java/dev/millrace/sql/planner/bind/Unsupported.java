@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Refuses the calls for which there is a better hint than an unknown function. */
 final class Unsupported {
-    private static final Pattern AGGREGATE = Pattern.compile("\\w+agg|percentile_\\w*|median|mode");
+    private static final Pattern AGGREGATE = Pattern.compile("\\w+agg|percentile_\\w*|regr_\\w*|bit_(and|or|xor)");
 
     private Unsupported() {}
 
@@ -23,18 +23,20 @@ final class Unsupported {
                 || function.equals("rollup")
                 || function.equals("cube")) {
             throw new SqlException(Text.of(function, " is not supported here: ", HelpPage.SQL_QUERIES.advice()));
-        } else if (Rankings.KINDS.containsKey(function)) {
+        } else if (WindowFunctions.ARGUMENTS.containsKey(function)) {
             throw new SqlException(function + "() needs an order: add OVER (ORDER BY ...)");
         } else if (TableFunctions.WINDOWS.containsKey(function)) {
             throw new SqlException(function + " is a table: write FROM " + TableFunctions.WINDOWS.get(function));
+        } else if (function.equals("median")) {
+            throw new SqlException("median() is not supported: write percentile_cont(0.5) WITHIN GROUP (ORDER BY x)");
         } else if (AGGREGATE.matcher(function).matches()) {
             throw new SqlException(
-                    "the aggregate " + function + " is not supported: use " + String.join(", ", Aggregates.NAMES));
-        } else if (NearestName.of(function, Aggregates.NAMES).isPresent()
-                && NearestName.of(function, concat(Functions.names(), Aggregates.NAMES))
-                        .filter(Aggregates.NAMES::contains)
+                    Text.of("the aggregate " + function + " is not supported: ", HelpPage.SQL_QUERIES.advice()));
+        } else if (NearestName.of(function, AggregateCalls.NAMES).isPresent()
+                && NearestName.of(function, concat(Functions.names(), AggregateCalls.NAMES))
+                        .filter(AggregateCalls.NAMES::contains)
                         .isPresent()) {
-            throw Names.unknown("function", function, Aggregates.NAMES);
+            throw Names.unknown("function", function, AggregateCalls.NAMES);
         }
     }
 }

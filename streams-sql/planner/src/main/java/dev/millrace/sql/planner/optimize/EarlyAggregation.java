@@ -48,7 +48,8 @@ record EarlyAggregation(Variables variables) {
                 || !join.isPlainInner()
                 || join.contains(EarlyAggregation::dependsOnTime)
                 || grouped.measures().values().stream()
-                        .anyMatch(measure -> measure.distinct() || measure.kind() == Aggregate.Kind.STRING_AGG)
+                        .anyMatch(
+                                measure -> measure.distinct() || measure.kind().needsAllValues())
                 || measured.stream().anyMatch(Evaluators::mayFail)) {
             return grouped;
         }

@@ -16,14 +16,17 @@ import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Window;
 import dev.millrace.sql.planner.algebra.Equality;
+import dev.millrace.sql.planner.algebra.FramedCall;
 import dev.millrace.sql.planner.algebra.Measure;
 import dev.millrace.sql.planner.algebra.Relation;
 import dev.millrace.sql.planner.algebra.Relation.Extended;
 import dev.millrace.sql.planner.algebra.Relation.Filtered;
+import dev.millrace.sql.planner.algebra.Relation.Framed;
 import dev.millrace.sql.planner.algebra.Relation.Grouped;
 import dev.millrace.sql.planner.algebra.Relation.Joined;
 import dev.millrace.sql.planner.algebra.Relation.Ranked;
@@ -33,6 +36,7 @@ import dev.millrace.sql.planner.algebra.Relation.Unnested;
 import dev.millrace.sql.planner.algebra.Relation.Windowed;
 import dev.millrace.sql.planner.algebra.Variables;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -101,6 +105,8 @@ public record Nodes(Variables variables) {
             return aggregate(grouped, needed);
         } else if (relation instanceof Ranked ranked) {
             return rank(ranked, List.of(), needed);
+        } else if (relation instanceof Framed framed) {
+            return over(framed, needed);
         }
         return relation instanceof Joined join ? join(join, needed) : union((United) relation, needed);
     }
@@ -121,10 +127,11 @@ public record Nodes(Variables variables) {
         List<Aggregate.Call> calls = new ArrayList<>();
         measures.forEach((result, measure) -> calls.add(new Aggregate.Call(
                 measure.kind(),
-                measure.argument() == null ? null : input.positionOf(measure.argument()),
+                input.positionOrNull(measure.argument()),
                 measure.distinct(),
-                measure.filter() == null ? null : input.positionOf(measure.filter()),
-                new Column(variables.nameOf(result), result.type()))));
+                input.positionOrNull(measure.filter()),
+                new Column(variables.nameOf(result), result.type()),
+                measure.orderedSet())));
         Node node = new Aggregate(input.node(), map(grouped.groups(), input::positionOf), calls);
         return new PlacedValues(node, concat(grouped.groups(), measures.keySet()));
     }
@@ -134,29 +141,67 @@ public record Nodes(Variables variables) {
             return atLeast(ranked.input(), concat(needed, conditions)).filter(conditions);
         }
         RankRange range = RankRange.of(ranked, conditions);
+        if (range == null) {
+            var all = new Framed(
+                    ranked.input(),
+                    ranked.groups(),
+                    ranked.order(),
+                    Map.of(ranked.number(), FramedCall.of(ranked.kind())));
+            return atLeast(all.filter(conditions), needed);
+        }
         Set<Reference> kept = references(concat(needed, range.others()));
         boolean numbered = kept.remove(ranked.number());
-        if (variables.isShared(ranked)) {
-            // The engine breaks ties by the whole row, so each use must have the same columns in the same order.
-            kept.addAll(ranked.input().outputs());
-        }
-        List<Expression> values = Stream.concat(
-                        kept.stream().sorted(Comparator.comparingInt(Reference::column)), ranked.expressions().stream())
-                .distinct()
-                .toList();
-        PlacedValues input = select(atLeast(ranked.input(), values), values);
-        List<Rank.Order> order = map(
-                ranked.order(), by -> new Rank.Order(input.positionOf(by.value()), by.descending(), by.nullsFirst()));
+        PlacedValues input = sortable(ranked, kept);
+        List<? extends Expression> values = input.values();
         String name = numbered ? variables.nameOf(ranked.number()) : null;
         Node node = new Rank(
                 input.node(),
                 map(ranked.groups(), input::positionOf),
-                order,
+                orderIn(input, ranked.order()),
                 ranked.kind(),
                 range.first(),
                 range.last(),
                 name);
         return new PlacedValues(node, numbered ? concat(values, ranked.added()) : values).filter(range.others());
+    }
+
+    private PlacedValues over(Framed all, List<Reference> needed) {
+        Map<Reference, FramedCall> used = new LinkedHashMap<>(all.calls());
+        used.keySet().retainAll(needed);
+        if (used.isEmpty()) {
+            return atLeast(all.input(), needed);
+        }
+        Framed framed = variables.isShared(all) ? all : new Framed(all.input(), all.groups(), all.order(), used);
+        PlacedValues input = sortable(framed, without(needed, framed.added()));
+        List<Over.Call> calls = new ArrayList<>();
+        framed.calls()
+                .forEach((result, call) -> calls.add(new Over.Call(
+                        call.kind(),
+                        input.positionOrNull(call.argument()),
+                        call.nth(),
+                        call.frame(),
+                        input.positionOrNull(call.startValue()),
+                        input.positionOrNull(call.endValue()),
+                        new Column(variables.nameOf(result), result.type()))));
+        Node node =
+                new Over(input.node(), map(framed.groups(), input::positionOf), orderIn(input, framed.order()), calls);
+        return new PlacedValues(node, concat(input.values(), framed.added()));
+    }
+
+    /** Returns the input of an operator that sorts. The engine breaks ties by the whole row, so each use must have the same columns in the same order. */
+    private PlacedValues sortable(Relation.Unary sorting, Collection<Reference> needed) {
+        Collection<Reference> kept =
+                variables.isShared(sorting) ? sorting.input().outputs() : needed;
+        List<Expression> values = Stream.<Expression>concat(
+                        kept.stream().sorted(Comparator.comparingInt(Reference::column)),
+                        sorting.expressions().stream())
+                .distinct()
+                .toList();
+        return select(atLeast(sorting.input(), values), values);
+    }
+
+    private static List<Rank.Order> orderIn(PlacedValues input, List<Relation.Order> order) {
+        return map(order, by -> new Rank.Order(input.positionOf(by.value()), by.descending(), by.nullsFirst()));
     }
 
     private PlacedValues join(Joined join, List<Reference> needed) {

@@ -14,12 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A node, and the value that each of its columns holds. */
 record PlacedValues(Node node, List<? extends Expression> values) {
 
     int positionOf(Expression value) {
         return values.indexOf(value);
+    }
+
+    @Nullable
+    Integer positionOrNull(@Nullable Expression value) {
+        return value == null ? null : positionOf(value);
     }
 
     /** Returns an expression with positions in place of variables. */

@@ -5,11 +5,11 @@ import static dev.millrace.sql.planner.algebra.Expressions.isCall;
 
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Rank;
-import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Relation.Ranked;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers of a ranking that some conditions let through.
@@ -18,7 +18,8 @@ import java.util.List;
  */
 record RankRange(int first, int last, List<Expression> others) {
 
-    static RankRange of(Ranked ranked, List<Expression> conditions) {
+    /** Returns null if they leave more rows than the engine ranks in memory. */
+    static @Nullable RankRange of(Ranked ranked, List<Expression> conditions) {
         long first = 1;
         long last = Long.MAX_VALUE;
         List<Expression> others = new ArrayList<>();
@@ -38,11 +39,7 @@ record RankRange(int first, int last, List<Expression> others) {
             }
         }
         if (last > Rank.LAST_MAX) {
-            throw new SqlException(
-                    "a ranking needs a limit of at most " + Rank.LAST_MAX
-                            + ": keep its first rows, as with QUALIFY n <= 10",
-                    ranked.line(),
-                    null);
+            return null;
         }
         return first > last
                 ? new RankRange(1, 1, List.of(Expressions.FALSE))

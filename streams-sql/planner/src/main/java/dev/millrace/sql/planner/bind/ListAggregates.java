@@ -1,0 +1,93 @@
+package dev.millrace.sql.planner.bind;
+
+import static dev.millrace.sql.planner.algebra.Expressions.call;
+import static dev.millrace.sql.planner.algebra.Expressions.concat;
+import static dev.millrace.sql.planner.algebra.Expressions.map;
+
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Expression.Literal;
+import dev.millrace.sql.plan.SqlException;
+import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.planner.algebra.Expressions;
+import dev.millrace.sql.planner.algebra.Relation.Order;
+import java.util.List;
+
+/** Binds the aggregates that list a group's values. The engine joins their texts, of which an array or a JSON value is then read. */
+record ListAggregates(AggregateCalls calls, List<Order> order) {
+
+    private static final SqlType TEXT = SqlType.of(ValueType.STRING);
+
+    Expression bind(String name, List<Expression> values) {
+        if (calls.distinct() && !values.containsAll(map(order, Order::value))) {
+            throw new SqlException(name + "() with DISTINCT is ordered by another value: order it by its "
+                    + (name.equals("string_agg") ? "text" : "argument"));
+        }
+        Expression value = values.get(0);
+        if (name.equals("string_agg")) {
+            if (!values.stream().map(Expression::type).allMatch(TEXT::equals)) {
+                throw SqlException.ofTypes("string_agg() needs a text and a delimiter: cast them with ::text");
+            }
+            return joined(value, values.get(1), "");
+        }
+        // Their texts would put 10 before 9.
+        var sorted = order.isEmpty()
+                        && Expressions.isKey(value.type())
+                        && value.type().foreign() == null
+                ? new ListAggregates(calls, List.of(new Order(value, false, false)))
+                : this;
+        return name.equals("array_agg")
+                ? sorted.array(value)
+                : Casts.of(sorted.json(name, values), name.startsWith("jsonb") ? "jsonb" : "json");
+    }
+
+    private Expression array(Expression value) {
+        if (!value.type().members().isEmpty()) {
+            throw new SqlException("array_agg() of arrays or rows is not supported: use jsonb_agg()");
+        }
+        Expression single = call("array", value);
+        return Functions.cast(call("||", text("{"), joined(inside(single), text(","), "}")), single.type());
+    }
+
+    /** The blanks are those of PostgreSQL. */
+    private Expression json(String name, List<Expression> values) {
+        if (values.size() == 2) {
+            return call(
+                    "||", text("{ "), joined(inside(Functions.call("json_build_object", values)), text(", "), " }"));
+        }
+        Expression value = values.get(0);
+        Expression element = call(
+                "coalesce",
+                Casts.of(call(name.equals("json_agg") ? "to_json" : "to_jsonb", value), "text"),
+                text("null"));
+        Expression delimiter = value.type().members().isEmpty()
+                ? text(", ")
+                : call("case", call("=", element, text("null")), text(", "), text(", \n "));
+        return call("||", text("["), joined(element, delimiter, "]"));
+    }
+
+    /** Returns the text of a value without its brackets. */
+    private static Expression inside(Expression value) {
+        Expression allButOne = Functions.number("-1");
+        return call("left", call("right", Casts.of(value, "text"), allButOne), allButOne);
+    }
+
+    private Expression joined(Expression value, Expression delimiter, String end) {
+        List<Expression> keys =
+                map(order, by -> call("sort_key", by.value(), flag(by.descending()), flag(by.nullsFirst())));
+        Expression item = call(
+                "case", call("is not null", value), Functions.call("array", concat(keys, List.of(value, delimiter))));
+        // The operator fails for a text that the engine has cut.
+        return call("||", calls.measure(Aggregate.Kind.STRING_AGG, item), text(end));
+    }
+
+    static Expression text(String text) {
+        return new Literal(text, TEXT);
+    }
+
+    private static Expression flag(boolean value) {
+        return value ? Expressions.TRUE : Expressions.FALSE;
+    }
+}
