@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Evaluators {
 
     private static final Set<String> NEVER_FAILING = Set.of(
-            "and or not = <> < <= > >= in case coalesce nullif greatest least field item array lower upper length"
+            "and or not = <> < <= > >= in case coalesce nullif greatest least row field item array lower upper length"
                     .split(" "));
 
     record Constant(@Nullable Object value) implements Evaluator {

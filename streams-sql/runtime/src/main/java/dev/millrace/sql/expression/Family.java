@@ -11,6 +11,7 @@ enum Family {
     PATTERNS(PatternFunctions.NAMES),
     TIMES(TimeFunctions.NAMES),
     JSON(JsonFunctions.NAMES),
+    DOCUMENTS(JsonForms.NAMES),
     NESTED(NestedFunctions.NAMES);
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
@@ -24,8 +25,12 @@ enum Family {
         return Stream.of(values()).flatMap(family -> family.names.stream());
     }
 
+    boolean has(String name) {
+        return names.contains(name);
+    }
+
     void declare(String name, Overloads overloads) {
-        if (names.contains(name)) {
+        if (has(name)) {
             switch (this) {
                 case LOGIC -> LogicFunctions.declare(name, overloads);
                 case NUMBERS -> NumberFunctions.declare(name, overloads);
@@ -33,6 +38,7 @@ enum Family {
                 case PATTERNS -> PatternFunctions.declare(name, overloads);
                 case TIMES -> TimeFunctions.declare(name, overloads);
                 case JSON -> JsonFunctions.declare(name, overloads);
+                case DOCUMENTS -> JsonForms.declare(name, overloads);
                 case NESTED -> NestedFunctions.declare(name, overloads);
             }
         }

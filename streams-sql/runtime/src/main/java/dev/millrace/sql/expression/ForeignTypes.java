@@ -16,7 +16,7 @@ public final class ForeignTypes {
     private static final Set<String> ORDERING = Set.of("<", "<=", ">", ">=", "greatest", "least");
     private static final Set<String> EQUALITIES = Set.of("=", "<>", "is distinct from", "is not distinct from");
     private static final Set<String> HARMLESS = Set.of(
-            "is null,is not null,coalesce,case,single_value,item,cardinality,array_length,lower,upper".split(","));
+            "is null,is not null,coalesce,case,single_value,item,cardinality,array_length,lower,upper,row".split(","));
 
     private ForeignTypes() {}
 
@@ -40,11 +40,16 @@ public final class ForeignTypes {
             } else if (foreign != null
                     && !foreign.equals(SqlType.ENUM)
                     && !HARMLESS.contains(function)
+                    && !Family.DOCUMENTS.has(function)
                     && !isExactEquality(function, type, arguments)) {
-                throw new SqlException(
-                        function + " does not support the source's type " + Types.name(type) + ": cast it to text");
+                throw unsupported(function, type);
             }
         }
+    }
+
+    static SqlException unsupported(String function, SqlType type) {
+        return new SqlException(
+                function + " does not support the source's type " + Types.name(type) + ": cast it to text");
     }
 
     private static boolean isExactEquality(String function, SqlType type, List<Expression> arguments) {

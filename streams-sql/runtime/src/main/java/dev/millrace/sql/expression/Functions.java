@@ -63,6 +63,7 @@ public final class Functions {
         return switch (name) {
             case "=", "<>", "<", "<=", ">", ">=", "is distinct from", "is not distinct from" ->
                 resolve(name, compared(arguments));
+            case "is null", "is not null" -> nullTest(name, arguments.get(0));
             case "nullif" -> nullIf(arguments);
             case "in" -> in(arguments.get(0), arguments.subList(1, arguments.size()));
             case "case" -> caseOf(arguments);
@@ -72,6 +73,11 @@ public final class Functions {
                         : resolve(name, arguments);
             default -> resolve(name, arguments);
         };
+    }
+
+    /** Returns a struct of values with distinct names. */
+    public static Expression row(List<String> names, List<Expression> values) {
+        return new Call("row", values, NestedFunctions.rowType(names, values));
     }
 
     /** Returns an expression of exactly this type. */
@@ -128,10 +134,26 @@ public final class Functions {
             throw Types.unknown("function", name, names());
         }
         List<Expression> all = new ArrayList<>(arguments);
-        if (name.startsWith("jsonb_") && !all.isEmpty() && all.get(0).type().kind() == ValueType.STRING) {
+        if (name.startsWith("jsonb_")
+                && Family.JSON.has(name)
+                && !all.isEmpty()
+                && all.get(0).type().kind() == ValueType.STRING) {
             all.set(0, resolve("jsonb", List.of(all.get(0))));
         }
         return Overloads.call(name, all);
+    }
+
+    private static Expression nullTest(String test, Expression value) {
+        if (value.type().kind() != ValueType.STRUCT
+                || !NestedFunctions.RECORD.equals(value.type().foreign())) {
+            return resolve(test, List.of(value));
+        }
+        return resolve(
+                "and",
+                value.type().members().stream()
+                        .map(field -> resolve("field", List.of(value, new Literal(field.name(), Types.TEXT))))
+                        .map(field -> resolve(test, List.of(field)))
+                        .toList());
     }
 
     /** Unlike {@code ->}, a subscript finds nothing in a single value of a jsonb. */

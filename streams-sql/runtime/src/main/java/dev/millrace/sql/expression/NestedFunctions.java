@@ -4,18 +4,21 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class NestedFunctions {
 
     static final String NAMES = """
-            field, item, array, ||, @>, <@, &&, = any, cardinality, array_length, array_position, array_append,
+            row, field, item, array, ||, @>, <@, &&, = any, cardinality, array_length, array_position, array_append,
             array_cat, array_remove, array_to_string, generate_series""";
+
+    /** Marks a struct that a query has made. Unlike that of an input, it counts as null if all of its fields are. */
+    static final String RECORD = "record";
 
     private interface Search {
         @Nullable
@@ -35,6 +41,13 @@ final class NestedFunctions {
 
     static void declare(String name, Overloads is) {
         switch (name) {
+            case "row" ->
+                is.form("any...: any", NestedFunctions::row)
+                        .typed(call -> rowType(
+                                IntStream.rangeClosed(1, call.arguments().size())
+                                        .mapToObj(at -> "f" + at)
+                                        .toList(),
+                                call.arguments()));
             case "field" ->
                 is.<Map<?, ?>, String>two("row, text: any", Map::get).typed(NestedFunctions::fieldType);
             case "item" ->
@@ -85,6 +98,24 @@ final class NestedFunctions {
                 is.many("int, int, int=1: int[]; bigint, bigint, bigint=1: bigint[]", NestedFunctions::series);
             default -> throw new AssertionError(name);
         }
+    }
+
+    static SqlType rowType(List<String> names, List<Expression> values) {
+        List<Column> fields = IntStream.range(0, names.size())
+                .mapToObj(at -> new Column(names.get(at), values.get(at).type()))
+                .toList();
+        return new SqlType(ValueType.STRUCT, 0, 0, fields, RECORD);
+    }
+
+    private static Evaluator row(Binding call) {
+        List<Column> fields = call.resultType().members();
+        return call.many(0, a -> {
+            Map<String, @Nullable Object> row = new LinkedHashMap<>();
+            for (int at = 0; at < fields.size(); at++) {
+                row.put(fields.get(at).name(), a.all().get(at));
+            }
+            return row;
+        });
     }
 
     private static SqlType fieldType(Call call) {

@@ -24,7 +24,7 @@ class FunctionsPageTest {
 
     /** The planner calls these, and a query has other syntax for them. */
     private static final Set<String> INTERNAL =
-            Set.of("field", "item", "cast", "jsonb", "single_value", "sort_key", "variance_of", "stddev_of");
+            Set.of("row", "field", "item", "cast", "jsonb", "single_value", "sort_key", "variance_of", "stddev_of");
 
     private static final Map<String, String> SPELLINGS = Map.of("similar", "SIMILAR TO", "array", "ARRAY[…]");
     private static final String KEYWORDS = "and|or|not|in|case|i?like|= any|is .*";
@@ -71,6 +71,7 @@ class FunctionsPageTest {
             case PATTERNS -> rowOf("patterns", PatternFunctions.NAMES);
             case TIMES -> rowOf("times", TimeFunctions.NAMES);
             case JSON -> rowOf("JSON", JsonFunctions.NAMES);
+            case DOCUMENTS -> rowOf("making JSON", JsonForms.NAMES);
             case NESTED -> rowOf("arrays", NestedFunctions.NAMES);
         };
     }

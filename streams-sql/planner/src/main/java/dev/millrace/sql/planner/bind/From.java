@@ -3,6 +3,7 @@ package dev.millrace.sql.planner.bind;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 
+import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.planner.algebra.Correlations;
@@ -17,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlBasicCall;
@@ -104,7 +106,7 @@ record From(Queries queries, Scope outer, List<Field> before) {
         return concat(left.fields(), right.fields());
     }
 
-    private Rows join(Rows left, SqlJoin join) {
+    private Rows join(Rows first, SqlJoin join) {
         boolean crossed = join.getJoinType() == JoinType.CROSS;
         if ((crossed || join.isNatural()) != (join.getCondition() == null)) {
             throw new SqlException(
@@ -112,9 +114,11 @@ record From(Queries queries, Scope outer, List<Field> before) {
         }
         Join.Kind kind =
                 crossed ? Join.Kind.INNER : Join.Kind.valueOf(join.getJoinType().name());
+        Rows left = kind == Join.Kind.RIGHT || kind == Join.Kind.FULL ? optional(first) : first;
         SqlNode lookedUp =
                 kind == Join.Kind.INNER || kind == Join.Kind.LEFT ? withoutSnapshot(join.getRight(), left) : null;
-        Rows right = behind(left).bind(lookedUp == null ? join.getRight() : lookedUp);
+        Rows second = behind(left).bind(lookedUp == null ? join.getRight() : lookedUp);
+        Rows right = kind == Join.Kind.LEFT || kind == Join.Kind.FULL ? optional(second) : second;
         Using using = new Using(fieldsOf(left, right));
         Term on = join.isNatural() || join.getCondition() instanceof SqlNodeList
                 ? new Term.Value(using.match(left, right, join), Terms.lineOf(join))
@@ -128,6 +132,13 @@ record From(Queries queries, Scope outer, List<Field> before) {
         }
         Relation joined = connect(kind == Join.Kind.RIGHT ? Join.Kind.LEFT : kind, kept, other, on, lookedUp != null);
         return new Rows(joined, using.fields()).computed(queries.variables);
+    }
+
+    private Rows optional(Rows side) {
+        Reference mark = queries.marksRows ? queries.variables.create("present", Expressions.BOOLEAN) : null;
+        return new Rows(
+                mark == null ? side.relation() : side.relation().extend(Map.of(mark, Field.ALWAYS)),
+                map(side.fields(), field -> field.optional(mark)));
     }
 
     private Relation connect(Join.Kind kind, Relation left, Block right, Term on, boolean lookup) {

@@ -44,6 +44,9 @@ public final class Queries {
 
     List<Order> shownOrder = List.of();
 
+    /** Whether outer joins add a column that tells a missing row from a row of nulls. */
+    boolean marksRows;
+
     private final Catalog catalog;
     private final Map<String, Table> tables = new HashMap<>();
     private final Map<String, Node> views = new LinkedHashMap<>();
@@ -58,7 +61,7 @@ public final class Queries {
         if (views.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new SqlException("two views are named '" + name + "': rename one");
         }
-        Rows rows = bind(statement.query(), Scope.EMPTY).as(name, statement.columns());
+        Rows rows = bind(statement).as(name, statement.columns());
         Node root = new Nodes(variables).of(rows.relation(), rows.values(), Names.distinct(rows.names()));
         views.put(name, root);
         return new Query(name, statement.line(), root);
@@ -71,7 +74,7 @@ public final class Queries {
             return new OrderedQuery(view, view.root().columns().size(), List.of());
         }
         shown = statement.query();
-        Rows rows = bind(statement.query(), Scope.EMPTY);
+        Rows rows = bind(statement);
         int width = rows.fields().size();
         List<Rank.Order> order = new ArrayList<>();
         shownOrder.forEach(by -> order.add(new Rank.Order(width + order.size(), by.descending(), by.nullsFirst())));
@@ -84,6 +87,17 @@ public final class Queries {
     /** Notes a view that has a mistake. A statement that reads it fails with the same one. */
     public void refuse(String view, SqlException mistake) {
         refused.put(view, mistake);
+    }
+
+    /** Marks hinder the optimizer, so only a statement that needs them gets them. */
+    private Rows bind(Statement statement) {
+        marksRows = false;
+        try {
+            return bind(statement.query(), Scope.EMPTY);
+        } catch (Scope.UnmarkedRowException e) {
+            marksRows = true;
+            return bind(statement.query(), Scope.EMPTY);
+        }
     }
 
     Rows bind(SqlNode query, Scope scope) {

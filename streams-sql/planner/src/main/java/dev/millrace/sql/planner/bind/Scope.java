@@ -5,6 +5,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Literal;
@@ -14,12 +15,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The columns and the queries of WITH that a part of a query can name. Inner names hide outer ones. */
 record Scope(List<Field> fields, @Nullable Scope outer, Map<String, Supplier<Rows>> queries) {
     static final Scope EMPTY = new Scope(List.of(), null, Map.of());
+
+    /** A whole row is used, but an outer join has not recorded whether it is present. */
+    static final class UnmarkedRowException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     Scope inner(List<Field> others) {
         return new Scope(others, this, queries);
@@ -49,7 +56,7 @@ record Scope(List<Field> fields, @Nullable Scope outer, Map<String, Supplier<Row
         return found.isEmpty() ? null : found.get(0);
     }
 
-    /** Resolves the parts of a table's name, a column, and fields inside of it. */
+    /** Resolves the parts of a table's name, a column, and fields inside of it. A table alone, or with a star, is its whole row. */
     Field resolve(List<String> parts) {
         List<Scope> levels = new ArrayList<>();
         for (Scope level = this; level != null; level = level.outer) {
@@ -65,6 +72,9 @@ record Scope(List<Field> fields, @Nullable Scope outer, Map<String, Supplier<Row
                     }
                     return found;
                 } else if (split > 0 && !level.columnsOf(table).isEmpty()) {
+                    if (parts.get(split).matches("\\*?")) {
+                        return row(parts.get(split - 1), level.columnsOf(table));
+                    }
                     throw Names.unknown("column", parts.get(split), map(level.columnsOf(table), Field::name));
                 }
             }
@@ -76,9 +86,31 @@ record Scope(List<Field> fields, @Nullable Scope outer, Map<String, Supplier<Row
         if (parts.size() == 1 && whole.size() == 1 && whole.get(0).name().equals(TableFunctions.JSON_ELEMENT)) {
             return new Field(first, whole.get(0).value());
         }
+        for (Scope level : levels) {
+            if (parts.size() == 1 && !level.columnsOf(first).isEmpty()) {
+                return row(first, level.columnsOf(first));
+            }
+        }
         throw parts.size() == 1
                 ? Names.unknown("column", first, map(all, Field::name))
                 : Names.unknown("alias", first, map(all, Field::table));
+    }
+
+    private static Field row(String table, List<Field> columns) {
+        List<String> names = map(columns, Field::name);
+        Field first = columns.get(0);
+        Expression present = first.present();
+        if (columns.stream().anyMatch(column -> !column.table().equals(first.table()))) {
+            throw new SqlException("the table '" + table + "' is ambiguous: give it another name with AS");
+        } else if (Set.copyOf(names).size() < names.size()) {
+            throw new SqlException("the row '" + table + "' has two columns with one name: rename one with AS");
+        } else if (present == null) {
+            throw new UnmarkedRowException();
+        }
+        Expression row = Functions.row(names, map(columns, Field::value));
+        Expression value =
+                present.equals(Field.ALWAYS) ? row : call("case", present, row, new Literal(null, row.type()));
+        return new Field("", table, value, false, first.key());
     }
 
     static Field member(Expression struct, String written) {

@@ -45,7 +45,7 @@ final class Using {
                                     values.get(join.getJoinType() == JoinType.RIGHT ? 1 : 0),
                                     Functions.commonType(values))));
             others.replaceAll(field -> pair.contains(field)
-                    ? new Field(field.table(), field.name(), field.value(), true, field.key())
+                    ? new Field(field.table(), field.name(), field.value(), true, field.key(), field.present())
                     : field);
         }
         return and(conditions);

@@ -85,8 +85,12 @@ public final class Terms {
         } else if (node.isA(SqlKind.QUERY)) {
             return new Term.Subquery(node, line);
         } else if (node instanceof SqlWindow window) {
-SqlIdentifier base = window.getRefName();
-return call("WINDOW", of(window.getPartitionList()), of(window.getOrderList()), text(base == null ? "" : base.getSimple(), line));
+            SqlIdentifier base = window.getRefName();
+            return call(
+                    "WINDOW",
+                    of(window.getPartitionList()),
+                    of(window.getOrderList()),
+                    text(base == null ? "" : base.getSimple(), line));
         } else if (node instanceof SqlCase choice) {
             List<Term> operands = new ArrayList<>();
             for (int at = 0; at < choice.getWhenOperands().size(); at++) {
@@ -120,11 +124,13 @@ return call("WINDOW", of(window.getPartitionList()), of(window.getOrderList()), 
                 throw new SqlException("unknown function '" + written + "': write its name without quotes or a schema");
             } else if (returnsSet(name)) {
                 operands.remove(0);
+            } else if (name.contains("json")) {
+                operands.replaceAll(Terms::asValue);
             }
         } else if (call.getKind() == SqlKind.ARGUMENT_ASSIGNMENT) {
             throw new SqlException("named arguments are not supported: give the arguments in their order");
         } else if (call.getKind() == SqlKind.ARRAY_QUERY_CONSTRUCTOR) {
-            throw new SqlException("an array of a subquery is not supported: join its rows");
+            return call("ARRAY_QUERY", operands.get(0));
         } else if (call.isA(SqlKind.BINARY_COMPARISON)
                 && call.operand(0).isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.IS_NOT_DISTINCT_FROM))) {
             throw new SqlException("a comparison follows IS DISTINCT FROM: put one of them in parentheses");
@@ -151,6 +157,21 @@ return call("WINDOW", of(window.getPartitionList()), of(window.getOrderList()), 
                 : spellOut(new Term.Call(name, operands, line));
     }
 
+    /** Makes one value of {@code t.*} or {@code (a, b)}, which are several values elsewhere. */
+    private static Term asValue(Term term) {
+        if (term instanceof Term.Name star && star.parts().size() > 1) {
+            return new Term.Name(
+                    star.parts().stream()
+                            .map(part -> part.isEmpty() ? "*" : part)
+                            .toList(),
+                    term.line());
+        }
+        return term.is("ROW")
+                ? new Term.Call(
+                        "row", term.operands().stream().map(Terms::asValue).toList(), term.line())
+                : term;
+    }
+
     private static Term spellOut(Term term) {
         if (term.operands().isEmpty()) {
             return term;
@@ -159,6 +180,7 @@ return call("WINDOW", of(window.getPartitionList()), of(window.getOrderList()), 
         Term last = term.operand(term.operands().size() - 1);
         String lowerCase = term.function().toLowerCase(Locale.ROOT);
         return switch (term.function()) {
+            case "row" -> new Term.Call("ROW", term.operands(), term.line());
             case "NUMBER" -> new Term.Value(Functions.number(first.text()), term.line());
             case "OVER" ->
                 first.is("SORTED") ? new Term.Call("SORTED", last.operand(1).operands(), term.line()) : term;

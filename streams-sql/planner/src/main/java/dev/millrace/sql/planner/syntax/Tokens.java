@@ -117,8 +117,8 @@ final class Tokens {
         } else if (words.peek(-1).equals("as") && words.peek(0).matches("not|materialized")) {
             // A hint for PostgreSQL's planner, before a query of WITH.
             return words.skip("not", "materialized") || (words.peek(1).equals("(") && words.skip("materialized"));
-} else if (words.peek(-1).equals(")") && words.skip("ignore", "nulls", "over")) {
-throw new SqlException("IGNORE NULLS is not supported: filter the rows in a subquery");
+        } else if (words.peek(-1).equals(")") && words.skip("ignore", "nulls", "over")) {
+            throw new SqlException("IGNORE NULLS is not supported: filter the rows in a subquery");
         } else {
             // A function in FROM is always lateral.
             return Words.isName(words.peek(1)) && words.peek(2).equals("(") && words.skip("lateral");
@@ -197,9 +197,11 @@ throw new SqlException("IGNORE NULLS is not supported: filter the rows in a subq
             throw new SqlException("parentheses are nested deeper than " + DEPTH_MAX + ": name some parts with WITH");
         }
         boolean isWindow = function.image == null && WindowTokens.beginsAt(words);
-signs("(");
-if (isWindow) { new WindowTokens(words, this).translate(); }
-String name = String.valueOf(function.image);
+        signs("(");
+        if (isWindow) {
+            new WindowTokens(words, this).translate();
+        }
+        String name = String.valueOf(function.image);
         if (name.equals("trim")) {
             function.image = TRIMS.containsKey(words.peek(0)) ? TRIMS.get(words.take()) : "btrim";
             words.skip("from");
@@ -218,7 +220,8 @@ String name = String.valueOf(function.image);
                 function.image = "CAST";
                 signs(",");
                 text(type(words.takeName()));
-            } else if (name.endsWith("_agg") && !isSorted && words.skip("order", "by")) { beginOrder();
+            } else if (name.endsWith("_agg") && !isSorted && words.skip("order", "by")) {
+                beginOrder();
                 isSorted = true;
             } else if (function.image != null && words.skip("order", "by")) {
                 throw new SqlException(Text.of(
@@ -239,11 +242,15 @@ String name = String.valueOf(function.image);
             }
         }
         if (!isSorted && words.skip("within", "group", "(", "order", "by")) {
-beginOrder();
-isSorted = true;
-while (!words.skip(")")) { translateNext(); }
-}
-if (isSorted) { signs(")"); }
+            beginOrder();
+            isSorted = true;
+            while (!words.skip(")")) {
+                translateNext();
+            }
+        }
+        if (isSorted) {
+            signs(")");
+        }
         if (words.skip("with", "ordinality")) {
             signs(",");
             marker("ORDINALITY");
@@ -253,14 +260,18 @@ if (isSorted) { signs(")"); }
     }
 
     private void beginOrder() {
-if (afterOperand) { signs(","); }
-marker("SORTED");
-signs("over", "(", "order", "by");
-}
+        if (afterOperand) {
+            signs(",");
+        }
+        marker("SORTED");
+        signs("over", "(", "order", "by");
+    }
 
-boolean isAfterOperand() { return afterOperand; }
+    boolean isAfterOperand() {
+        return afterOperand;
+    }
 
-private void operator(String sign) {
+    private void operator(String sign) {
         closeGroup();
         signs("+");
         marker("OPERATOR", sign);

@@ -1,0 +1,83 @@
+package dev.millrace.sql.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.sql.expression.TextForms;
+import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.QueryPlan;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs queries in the other spellings that PostgreSQL takes and prints. */
+@Tag("long")
+class SpellingsTest {
+
+    private static Postgres postgres;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        postgres = new Postgres(folder);
+        postgres.peer.execute(RandomTables.creation());
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+
+    static Stream<String> spellings() throws IOException {
+        return Postgres.cases("spellings.txt");
+    }
+
+    @ParameterizedTest
+    @MethodSource("spellings")
+    void a_query_has_the_rows_of_postgres(String sql) throws SQLException {
+        compare(sql);
+    }
+
+    private static void compare(String sql) throws SQLException {
+        var tables = new RandomTables(new Random(1));
+        QueryPlan plan = RandomTables.TABLES.plan(sql);
+        List<Column> columns = plan.views().get(0).result().columns();
+        try (var query = new QueryDriver(plan)) {
+            for (int change = 0; change < 60; change++) {
+                tables.change(query);
+            }
+            query.commit();
+            postgres.peer.execute(tables.asSql());
+
+            Stream<List<String>> own = query.rows(Tables.RESULT).stream().map(row -> IntStream.range(0, row.size())
+                    .mapToObj(at -> row.get(at) == null
+                            ? null
+                            : TextForms.write(row.get(at), columns.get(at).type()))
+                    .toList());
+            assertThat(sorted(own)).as(sql).isEqualTo(sorted(postgres.peer.rows(sql).stream()));
+        }
+    }
+
+    /** Either database may show any of several equal numbers, such as 1.0 and 1.00, or 0 and -0. */
+    private static List<String> sorted(Stream<List<String>> rows) {
+        return rows.map(row -> row.stream()
+                        .map(text -> text != null && text.matches("-?\\d+\\.\\d+|-0")
+                                ? new BigDecimal(text).stripTrailingZeros().toPlainString()
+                                : text)
+                        .toList()
+                        .toString())
+                .sorted()
+                .toList();
+    }
+}
