@@ -1,7 +1,11 @@
 package dev.millrace.pipeline.notify;
 
 import dev.millrace.pipeline.notify.Event.Kind;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Decides the events of one pipeline from repeated looks at its parts. No clock and no I/O. One thread. */
@@ -29,10 +33,26 @@ final class Alerts {
         long firstBacklog;
         boolean isBehind;
 
+        /** When each table was last in trouble, and those that have had a real pause since. */
+        final Map<String, Long> spoiledMs = new HashMap<>();
+
+        final Set<String> mended = new HashSet<>();
+        long spoiledAgainMs = Long.MIN_VALUE;
+
         Course(Sight first, long nowMs) {
             sight = first;
             stateSinceMs = nowMs;
             backlogSinceMs = nowMs;
+        }
+
+        private void onTables(List<String> spoiled, long nowMs) {
+            spoiledAgainMs = mended.removeAll(spoiled) ? nowMs : spoiledAgainMs;
+            spoiled.forEach(table -> spoiledMs.put(table, nowMs));
+            spoiledMs.forEach((table, lastMs) -> {
+                if (nowMs - lastMs > SETTLE_MS) {
+                    mended.add(table);
+                }
+            });
         }
 
         /** A backlog that shrinks, as in a first load, is no trouble. Short stalls are a part of being slow. */
@@ -41,6 +61,7 @@ final class Alerts {
                 stateSinceMs = nowMs;
             }
             sight = next;
+            onTables(next.impact() == null ? List.of() : next.impact().tables(), nowMs);
             long backlog = next.state() == Sight.State.RESTING ? 0 : next.backlog();
             boolean hasLasted = backlog > 0 && firstBacklog > 0 && nowMs - backlogSinceMs >= LONG_MS;
             if (hasLasted || (backlog == 0) != (firstBacklog == 0)) {
@@ -64,7 +85,7 @@ final class Alerts {
             Event last = before.last()
                     .getOrDefault(part.getKey(), new Event(part.getKey(), Kind.RECOVERED, nowMs - RELAPSE_MS, 0));
             Kind kind = kind(part.getValue(), last, nowMs);
-            if (kind != last.kind() || hasWorsened(part.getValue().sight, last, nowMs)) {
+            if (kind != last.kind() || hasWorsened(part.getValue(), last, nowMs)) {
                 Impact impact = kind == Kind.FAILING ? part.getValue().sight.impact() : null;
                 after = after.with(new Event(part.getKey(), kind, nowMs, relapses(last, nowMs), impact));
             }
@@ -73,12 +94,13 @@ final class Alerts {
     }
 
     /** Many tables or checks share one part, so a trouble that lasts for weeks would hide the next. */
-    private static boolean hasWorsened(Sight sight, Event last, long nowMs) {
-        Impact present = sight.impact();
+    private static boolean hasWorsened(Course course, Event last, long nowMs) {
+        Impact present = course.sight.impact();
         Impact told = last.impact();
         return present != null
                 && told != null
                 && (present.verdict().compareTo(told.verdict()) < 0
+                        || course.spoiledAgainMs > last.atMs()
                         || !told.tables().containsAll(present.tables()))
                 && nowMs - last.atMs() >= SETTLE_MS;
     }

@@ -112,7 +112,7 @@ class AlertsTest {
         Outbox posted = Outbox.EMPTY;
         List<String> told = new ArrayList<>();
         long nowMs = 0;
-        for (String checks : List.of("a", "a", "a", "a b", "b", "a b")) {
+        for (String checks : List.of("a", "a", "a", "a b", "b", "a b", "b", "b", "a b")) {
             nowMs += Alerts.SETTLE_MS;
             List<String> failing = List.of(checks.split(" "));
             alerts.onLook(
@@ -128,7 +128,7 @@ class AlertsTest {
             }
         }
 
-        assertThat(told).containsExactly("a", "a b");
+        assertThat(told).containsExactly("a", "a b", "a b");
     }
 
     @Test
