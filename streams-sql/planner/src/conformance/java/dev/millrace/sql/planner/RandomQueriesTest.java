@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner;
 
+import static dev.millrace.sql.planner.RandomTables.FEW_ROWS;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -32,7 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomQueriesTest {
 
     private static final int COMMITS = 8;
-    private static final int FEW_ROWS = 8;
 
     private static Postgres postgres;
 

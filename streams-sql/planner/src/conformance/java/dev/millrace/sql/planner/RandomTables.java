@@ -37,10 +37,16 @@ final class RandomTables {
             .with("keyless", DEFINITION, true)
             .with("events", DEFINITION, false);
 
+    static final int FEW_ROWS = 8;
+
     final int rowsMax;
 
     private final Random random;
     private final Map<String, Map<Long, Map<String, String>>> rows = new TreeMap<>();
+
+    RandomTables(Random random) {
+        this(random, FEW_ROWS);
+    }
 
     RandomTables(Random random, int rowsMax) {
         this.rowsMax = rowsMax;

@@ -75,13 +75,15 @@ record RandomWindows(Random random, RandomExpressions write, RandomQueries queri
                 List.of("UNBOUNDED PRECEDING", "%s PRECEDING", "CURRENT ROW", "%s FOLLOWING", "UNBOUNDED FOLLOWING");
         int start = random.nextInt(4);
         int end = random.nextInt(Math.max(1, start), 5);
+        // In a frame without the current row, PostgreSQL's last_value with EXCLUDE TIES contradicts its own aggregates.
+        String ties = start % 2 == 0 && end % 2 == 0 ? "TIES" : "GROUP";
         return " %s BETWEEN %s AND %s%s"
                 .formatted(
                         unit,
                         bounds.get(start).formatted(write.pick(offsets)),
                         bounds.get(end).formatted(write.pick(offsets)),
                         write.oneIn(5)
-                                ? " EXCLUDE " + write.pick(List.of("CURRENT ROW", "GROUP", "TIES", "NO OTHERS"))
+                                ? " EXCLUDE " + write.pick(List.of("CURRENT ROW", "GROUP", ties, "NO OTHERS"))
                                 : "");
     }
 }
