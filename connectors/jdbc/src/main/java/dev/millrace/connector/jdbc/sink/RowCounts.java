@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
@@ -100,7 +101,7 @@ final class RowCounts {
     /** A table without a key may be a queue that its reader empties. */
     private void reportLoss(TableName name, Set<String> topics, boolean isEmpty) {
         Catalog.Table table = database.catalog().find(name);
-        if (table == null || (isEmpty && !table.primaryKey().isEmpty())) {
+        if (table == null || (isEmpty && new KeyIndexes(database).hasKey(table))) {
             topics.forEach(topic -> Code.NEEDS_REPAIR.warn(
                     "Table {} was {} in the target; millrace verify --repair writes its rows again.",
                     Term.table(topic).as(name.toString()),

@@ -61,7 +61,7 @@ public final class KeyIndexes {
         }
     }
 
-    boolean hasKey(Catalog.Table table) {
+    public boolean hasKey(Catalog.Table table) {
         return !table.primaryKey().isEmpty() || own(table).findAny().isPresent();
     }
 
