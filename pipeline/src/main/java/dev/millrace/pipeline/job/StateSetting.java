@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.connect.worker.answer.StateForecast.Fate;
+import dev.millrace.sql.plan.LongSettings;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.evolution.Continuation;
 import dev.millrace.streams.evolution.StateOutline;
@@ -37,12 +38,19 @@ public final class StateSetting {
     /** Returns the setting's value. */
     public static String of(StateOutline outline, JobRecords records) {
         ObjectNode value = JSON.valueToTree(outline);
-        return (records.equals(JobRecords.UNKNOWN) ? value : value.set(RECORDS, JSON.valueToTree(records))).toString();
+        return LongSettings.pack(
+                (records.equals(JobRecords.UNKNOWN) ? value : value.set(RECORDS, JSON.valueToTree(records)))
+                        .toString());
+    }
+
+    /** Returns the setting's JSON; an empty object without one. */
+    public static String jsonIn(Map<String, String> config) {
+        return LongSettings.unpack(config.getOrDefault(NAME, "{}"));
     }
 
     static JobRecords records(Map<String, String> config) {
         try {
-            JsonNode records = JSON.readTree(config.getOrDefault(NAME, "{}")).path(RECORDS);
+            JsonNode records = JSON.readTree(jsonIn(config)).path(RECORDS);
             return records.isObject() ? JSON.treeToValue(records, JobRecords.class) : JobRecords.UNKNOWN;
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(NAME + " is not usable", e);
@@ -51,12 +59,11 @@ public final class StateSetting {
 
     /** Compares a config with the job's last start. */
     static StateForecast forecast(Map<String, String> config, Function<StateOutline, Continuation> lastStart) {
-        String value = config.get(NAME);
-        if (value == null) {
+        if (config.get(NAME) == null) {
             return StateForecast.NONE;
         }
         try {
-            StateOutline outline = JSON.readValue(value, StateOutline.class);
+            StateOutline outline = JSON.readValue(jsonIn(config), StateOutline.class);
             return outline != null && outline.applicationId().equals(config.get(JobConnector.APPLICATION_ID))
                     ? forecast(lastStart.apply(outline))
                     : unusable();
@@ -95,7 +102,7 @@ public final class StateSetting {
     static Map<String, String> discarding(Map<String, String> config, List<String> topics) {
         StateOutline outline;
         try {
-            outline = JSON.readValue(config.get(NAME), StateOutline.class);
+            outline = JSON.readValue(jsonIn(config), StateOutline.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(NAME + " is not usable", e);
         }

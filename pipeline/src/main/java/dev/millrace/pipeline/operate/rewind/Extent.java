@@ -111,7 +111,7 @@ public record Extent(
                 .flatMap(ids -> ids)
                 .filter(other -> other.startsWith(id + "-"))
                 .toList();
-        String outline = job.config().getOrDefault(StateSetting.NAME, "");
+        String outline = StateSetting.jsonIn(job.config());
         return existing.stream()
                 .filter(topic ->
                         Footprint.isInternal(topic, id) && job.wiring().all().noneMatch(topic::equals))
