@@ -115,11 +115,13 @@ abstract class StatefulOperator extends RelationOperator {
         if (failingRows != null) {
             failingRows.onIdle(idleness);
         }
-        if (holdsResults && idleness.isEndOfInput()) {
+        if (holdsResults) {
+            // Only as far as there are windows, so that old input can go on after a pause.
+            CommittedLong passedMs = idleness.isEndOfInput() ? endedMs : closedMs;
             store.expire(
-                    Long.MAX_VALUE - 1,
+                    idleness.isEndOfInput() ? Long.MAX_VALUE - 1 : idleness.wallClockMs() - graceMs,
                     entry -> {
-                        endedMs.set(Math.max(endedMs.get(), entry.deadlineMs()));
+                        passedMs.set(Math.max(passedMs.get(), entry.deadlineMs()));
                         onDue(entry);
                     },
                     idleness.timeIsUp());

@@ -9,6 +9,7 @@ import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.testing.TestInputTopic;
 import dev.millrace.streams.testing.TestOutputTopic;
 import dev.millrace.streams.testing.TopologyDriver;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,7 +62,11 @@ public final class QueryDriver implements AutoCloseable {
     }
 
     public QueryDriver(QueryPlan plan, Map<String, ?> config, int inputPartitions) {
-        driver = new TopologyDriver(QueryTopology.of(plan, STORED), config, inputPartitions);
+        this(plan, config, inputPartitions, null);
+    }
+
+    public QueryDriver(QueryPlan plan, Map<String, ?> config, int inputPartitions, Duration idle) {
+        driver = new TopologyDriver(QueryTopology.of(plan, STORED, idle), config, inputPartitions);
         driver.commitWhenTold();
         plan.tables()
                 .forEach(table -> inputs.put(
@@ -82,6 +87,10 @@ public final class QueryDriver implements AutoCloseable {
 
     /** Adds a row, which in a changing table replaces that of its id. A table that the plan does not read is ignored. */
     public void put(String table, Object id, Map<String, ?> row) {
+        put(table, id, row, 0);
+    }
+
+    public void put(String table, Object id, Map<String, ?> row, long writtenMs) {
         Input input = inputs.get(table);
         if (input != null) {
             input.topic.pipeInput(
@@ -91,7 +100,7 @@ public final class QueryDriver implements AutoCloseable {
                             : input.table.columns().stream()
                                     .map(column -> row.get(column.name()))
                                     .toArray(),
-                    0);
+                    writtenMs);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.millrace.sql.planner.TimedQueries.Event;
 import dev.millrace.sql.planner.TimedQueries.Pair;
 import dev.millrace.sql.translate.Explanation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -97,6 +98,42 @@ class TimeTest {
 
             assertThat(query.rows("result")).containsExactly(List.of(START, 1L));
             assertThat(query.driver.counters().droppedLate.sum()).isOne();
+        }
+    }
+
+    @Test
+    void a_clock_that_is_hours_ahead_makes_no_other_event_late() {
+        try (var query = new QueryDriver(plan(SUMS, GRACE_MS, 1, false))) {
+            for (long second : List.of(1L, 9 * 3_600L, 2L, 13L)) {
+                query.put(
+                        "clicks",
+                        second,
+                        new Event("clicks", second, 1L, START.plusSeconds(second), 1L).row(),
+                        START.plusSeconds(20).toEpochMilli());
+                query.commit();
+            }
+
+            assertThat(query.rows("result")).containsExactly(List.of(START, 2L));
+        }
+    }
+
+    @Test
+    void idle_input_closes_its_last_window_and_can_go_on() {
+        try (var query = new QueryDriver(plan(SUMS, GRACE_MS, 1, false), Map.of(), 1, Duration.ofSeconds(30))) {
+            query.driver.advanceWallClockTime(Duration.between(Instant.EPOCH, START));
+            click(query, 1, 1);
+            query.driver.advanceWallClockTime(Duration.ofSeconds(29));
+            assertThat(query.rows("result")).isEmpty();
+
+            query.driver.advanceWallClockTime(Duration.ofSeconds(2));
+            query.commit();
+            assertThat(query.rows("result")).containsExactly(List.of(START, 1L));
+
+            query.crash();
+            click(query, 2, 10);
+            click(query, 11, 100);
+            query.endInput();
+            assertThat(query.rows("result")).containsExactly(List.of(START, 1L), List.of(START.plusSeconds(10), 100L));
         }
     }
 

@@ -11,6 +11,8 @@ import dev.millrace.sql.plan.Window;
 import dev.millrace.sql.topic.RowFormat;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the topology of a plan. It needs exactly-once. */
 public final class QueryTopology {
@@ -18,7 +20,12 @@ public final class QueryTopology {
     private QueryTopology() {}
 
     public static Topology of(QueryPlan plan, RowFormat format) {
-        var builder = new StreamsBuilder();
+        return of(plan, format, null);
+    }
+
+    /** @param idle the pause of the input after which the wall clock closes windows; null for never. It has no effect on the form of the state */
+    public static Topology of(QueryPlan plan, RowFormat format, @Nullable Duration idle) {
+        var builder = idle == null ? new StreamsBuilder() : new StreamsBuilder().closeWindowsWhenIdle(idle);
         var translation = new Translation(plan);
         var scans = new ScanTranslator(translation, builder, format);
         plan.nodes().forEach(node -> translation.add(node, translate(node, scans, translation)));

@@ -19,6 +19,7 @@ import dev.millrace.streams.plan.Rows;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.stage.Relation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,8 @@ final class ScanTranslator {
 
     /** A time this far after its record was written is wrong in any zone. It would close all windows. */
     private static final long AHEAD_MS_MAX = Duration.ofDays(1).toMillis();
+
+    private static final long SKEW_MS_MAX = Duration.ofMinutes(1).toMillis();
 
     private final Translation translation;
     private final Map<Table, Relation> byTable = new LinkedHashMap<>();
@@ -107,12 +110,22 @@ final class ScanTranslator {
         return (record, reachedMs) -> Math.max(0, timeMs(evaluator, record, reachedMs));
     }
 
-    private static long timeMs(Evaluator time, ConsumerRecord<Object, Object> record, long reachedMs) {
+    /**
+     * Returns how far an event moves the watermark. An instant that lies ahead of its own writing would make punctual events late, so it counts as
+     * just as far behind. If all clocks are ahead alike, windows then still close. A time without a zone may be ahead by right.
+     */
+    private long timeMs(Evaluator time, ConsumerRecord<Object, Object> record, long reachedMs) {
         try {
             Object value = record.value() == null ? null : time.evaluate((Object[]) record.value());
             long timeMs = value == null || !RowTimes.isFinite(value) ? reachedMs : RowTimes.toMillis(value);
             boolean hasWriteTime = record.timestamp() > AHEAD_MS_MAX;
-            return hasWriteTime && timeMs - record.timestamp() > AHEAD_MS_MAX ? reachedMs : timeMs;
+            long aheadMs = hasWriteTime ? timeMs - record.timestamp() : 0;
+            if (aheadMs > AHEAD_MS_MAX) {
+                return reachedMs;
+            }
+            boolean isSkewed = value instanceof Instant
+                    && aheadMs > Math.max(SKEW_MS_MAX, requireNonNull(translation.times.graceMs()));
+            return isSkewed ? record.timestamp() - aheadMs : timeMs;
         } catch (UnfitValueException reportedByItsOperator) {
             return reachedMs;
         }
