@@ -1,21 +1,29 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
+import dev.millrace.sql.plan.SqlFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The query of a job, or its views.
  *
- * @param file has the text
+ * @param file has the text; or the folder with its files
  * @param firstLine of the text in that file
  * @param keepsLines false if YAML has folded the lines of the text
  * @param grace as the user typed it; null without one
@@ -34,6 +42,9 @@ public record Sql(
     static final String PARTITIONS = "partitions";
     private static final int PARTITIONS_MAX = 1_000;
     private static final Pattern FILE_NAME = Pattern.compile("(?i)(?!(select|with|create|table)\\s).*\\.sql");
+
+    private static final Pattern FOLDER_NAME =
+            Pattern.compile("(?i)[\\p{L}\\w./-]+|(?!(select|with|create|table)\\b).*[^*]/");
 
     /** Reads the keys of a job that has {@code sql}. */
     static Sql of(Entry job, Function<String, Path> files, Map<String, String> variables, int parallelism) {
@@ -72,14 +83,15 @@ public record Sql(
             @Nullable String grace,
             int partitions) {
         String text = sql.requiredText("write a query, or name a .sql file");
-        if (FILE_NAME.matcher(text.strip()).matches()) {
+        boolean isFile = FILE_NAME.matcher(text.strip()).matches();
+        if (isFile || FOLDER_NAME.matcher(text.strip()).matches()) {
             Path file = files.apply(text.strip());
-            if (!Files.isRegularFile(file)) {
-                throw sql.place().error("no file " + file + ": correct the name");
+            if (isFile ? !Files.isRegularFile(file) : !Files.isDirectory(file)) {
+                throw sql.place().error((isFile ? "no file " : "no folder ") + file + ": correct the name");
             }
             Path shown = sql.place().places().file().resolveSibling(text.strip());
             return new Sql(
-                    Variables.fill(TextFile.read(file), variables, sql.place()),
+                    Variables.fill(isFile ? TextFile.read(file) : textOf(file, sql.place()), variables, sql.place()),
                     shown,
                     1,
                     true,
@@ -90,6 +102,25 @@ public record Sql(
         Place block = sql.place().child(YamlFile.LITERAL_TEXT);
         Places places = block.places();
         return new Sql(text, places.file(), places.line(block.path()), block.exists(), grace, partitions, Map.of());
+    }
+
+    /** Joins the .sql files of a folder and of those below it. They are sorted by name, so that moving one keeps the plan. */
+    private static String textOf(Path folder, Place place) {
+        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            String text = all.filter(Files::isRegularFile)
+                    .map(folder::relativize)
+                    .filter(file ->
+                            file.toString().toLowerCase(Locale.ROOT).endsWith(".sql") && !("/" + file).contains("/."))
+                    .sorted(Comparator.comparing(Path::getFileName).thenComparing(Comparator.naturalOrder()))
+                    .map(file -> SqlFile.write(file.toString(), TextFile.read(folder.resolve(file))))
+                    .collect(Collectors.joining());
+            if (text.isEmpty()) {
+                throw place.error("no .sql file in " + folder + ": add one for each view");
+            }
+            return text;
+        } catch (IOException | UncheckedIOException e) {
+            throw new PipelineException(folder + ": can't be read (" + e.getMessage() + "): check its permissions", e);
+        }
     }
 
     private static int partitions(Entry settings, int parallelism) {
@@ -110,6 +141,11 @@ public record Sql(
      * @param line in the text, from 1; 0 if it is not known
      */
     public Term at(int line) {
-        return Term.line(file, keepsLines && line > 0 ? firstLine + line - 1 : firstLine);
+        List<SqlFile> parts = Files.isDirectory(file) ? SqlFile.split(text) : List.of();
+        return parts.stream()
+                .filter(part -> part.firstLine() <= line)
+                .reduce((earlier, later) -> later)
+                .map(part -> Term.line(file.resolve(part.path()), line - part.firstLine() + 1))
+                .orElseGet(() -> Term.line(file, keepsLines && line > 0 ? firstLine + line - 1 : firstLine));
     }
 }

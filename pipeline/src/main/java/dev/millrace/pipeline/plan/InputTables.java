@@ -72,6 +72,19 @@ final class InputTables {
         return topics;
     }
 
+    /** Returns the name of each topic's table in its database, where the source tells it. */
+    Map<String, String> origins() {
+        Map<String, String> origins = new HashMap<>();
+        for (QuerySource source : sources) {
+            for (DescribedTopic table : source.readsFiles() ? List.<DescribedTopic>of() : describe(source)) {
+                if (table.origin() != null) {
+                    origins.put(table.topic(), table.origin());
+                }
+            }
+        }
+        return origins;
+    }
+
     private List<String> topicsOf(QuerySource source) {
         return source.topics().isEmpty() || !source.topics().stream().allMatch(Topics::isOne)
                 ? describe(source).stream().map(DescribedTopic::topic).toList()

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the jobs in SQL. A query reads the input tables, the views of the jobs above it, and any job's result by that job's name.
@@ -178,6 +179,7 @@ final class SqlPlans {
         private final List<Table> before;
         private final Map<String, Table> described = new LinkedHashMap<>();
         private final Map<String, String> topics = inputs.topicsByName();
+        private @Nullable Map<String, String> origins;
 
         JobCatalog(Map<String, String> config, List<Table> before) {
             this.config = config;
@@ -190,6 +192,14 @@ final class SqlPlans {
                     .flatMap(names -> names)
                     .distinct()
                     .toList();
+        }
+
+        @Override
+        public String origin(String name) {
+            if (origins == null) {
+                origins = inputs.origins();
+            }
+            return origins.getOrDefault(name, name.substring(name.lastIndexOf('.') + 1));
         }
 
         private Stream<String> laterJobs() {

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.sql;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.type.ValueType;
@@ -18,9 +19,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns empty if they are not known
  * @param key the columns of the records' keys; empty if the keys are no columns, and null for records without keys
+ * @param origin the name of its table in the source, with the schema; null if it is not known
  */
 public record DescribedTopic(
-        String topic, List<Column> columns, @Nullable List<String> key) {
+        String topic,
+        List<Column> columns,
+        @Nullable List<String> key,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String origin) {
+
+    public DescribedTopic(String topic, List<Column> columns, @Nullable List<String> key) {
+        this(topic, columns, key, null);
+    }
+
+    DescribedTopic from(@Nullable String table) {
+        return new DescribedTopic(topic, columns, key, table);
+    }
 
     /** Describes a table that a plan reads. The key may name other columns than those. */
     public static DescribedTopic of(Table read) {

@@ -73,7 +73,8 @@ class SqlPlansTest {
                         : new DescribedTopic(
                                 "db.customers",
                                 List.of(column("id", ValueType.INT64), column("country", ValueType.STRING)),
-                                List.of("id")));
+                                List.of("id"),
+                                "crm.customers"));
     }
 
     private Plan plan(String jobs, Descriptions descriptions) throws IOException {
@@ -131,6 +132,66 @@ class SqlPlansTest {
 
         assertThat(table.changing()).isEqualTo(changing);
         assertThat(String.join(",", table.key())).isEqualTo(key);
+    }
+
+    @Test
+    void a_table_may_have_its_own_schema_before_it_and_no_other() throws IOException {
+        assertThat(query("jobs: {q: {sql: TABLE shop.crm.customers}}"))
+                .isEqualTo(query("jobs: {q: {sql: TABLE customers}}"));
+        assertThatThrownBy(() -> query("jobs: {q: {sql: TABLE public.customers}}"))
+                .hasMessageContaining("no table 'public.customers'");
+        assertThatThrownBy(() -> query("jobs: {q: {sql: TABLE db.orders}}"))
+                .hasMessageContaining("no table 'db.orders'");
+    }
+
+    @Nested
+    class Folder {
+        private static final String JOB = "jobs: {q: {sql: models}}";
+
+        private void write(String name, String sql) throws IOException {
+            Path file = folder.resolve("models").resolve(name);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, sql);
+        }
+
+        @Test
+        void has_views_that_read_each_other_in_any_order() throws IOException {
+            write("best.sql", "SELECT place FROM customers, \"shop\".\"marts\".\"paid\" -- No line break follows");
+            write("staging/customers.sql", "SELECT country AS place FROM customers;\n");
+            write("staging/z.sql", "CREATE OR REPLACE VIEW marts.paid AS TABLE raw.orders");
+            write("schema.yml", "version: 2");
+
+            assertThat(query(JOB).views())
+                    .extracting(view -> view.result().name())
+                    .containsExactly("customers", "paid", "best");
+        }
+
+        @Test
+        void reports_each_mistake_once_with_its_file_and_line() throws IOException {
+            write("a.sql", "\n\nTABLE c\n");
+            write("b.sql", "SELECT\n'open");
+            write("more/c.sql", "SELECT 'a',\n\namuont FROM orders");
+
+            assertThatThrownBy(() -> query(JOB))
+                    .hasMessageContainingAll(
+                            "models/b.sql:2: ", "a quote has no end", "models/more/c.sql:3: ", "no column 'amuont'")
+                    .hasMessageNotContaining("a.sql");
+        }
+
+        @Test
+        void refuses_a_cycle() throws IOException {
+            write("a.sql", "TABLE b");
+            write("b.sql", "TABLE a");
+
+            assertThatThrownBy(() -> query(JOB)).hasMessageContainingAll("b.sql:1: ", "a > b > a");
+        }
+
+        @Test
+        void must_exist_and_have_a_query() throws IOException {
+            assertThatThrownBy(() -> query(JOB)).hasMessageContaining("no folder ");
+            write("README.md", "");
+            assertThatThrownBy(() -> query(JOB)).hasMessageContaining("no .sql file in ");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.sql.planner;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.millrace.sql.expression.Evaluator;
 import dev.millrace.sql.expression.Evaluators;
@@ -16,10 +17,12 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Computes each expression of {@code expressions.txt} for all combinations of the edge values in {@code columns.txt}. */
+/** Computes each expression of {@code expressions.txt} for all combinations of the edge values in {@code columns.txt}, also as PostgreSQL prints it. */
 @Tag("long")
 class FunctionsOnPostgresTest {
 
@@ -56,6 +59,7 @@ class FunctionsOnPostgresTest {
             }
         }
         tables = new Tables().with("edges", definitions(List.copyOf(TYPES.keySet())), false);
+        postgres.peer.execute("CREATE TABLE edges (" + definitions(List.copyOf(TYPES.keySet())) + ")");
     }
 
     @AfterAll
@@ -73,10 +77,23 @@ class FunctionsOnPostgresTest {
     @MethodSource("expressions")
     void an_expression_has_the_type_and_the_values_of_postgres(String written) throws SQLException {
         String sql = written.replaceFirst("^[≈!]+", "");
-        Node root = new CalcitePlanner()
-                .plan("SELECT " + sql + " AS computed FROM edges", "result", tables)
-                .get(0)
-                .root();
+        String query = "SELECT " + sql + " AS computed FROM edges";
+        Set<Node> plans = new HashSet<>();
+        for (String spelling : Stream.concat(Stream.of(query), postgres.printed(query).stream())
+                .toList()) {
+            assertThatCode(() -> plans.add(new CalcitePlanner()
+                            .plan(spelling, "result", tables)
+                            .get(0)
+                            .root()))
+                    .as(spelling)
+                    .doesNotThrowAnyException();
+        }
+        for (Node root : plans) {
+            compare(root, sql, written);
+        }
+    }
+
+    private static void compare(Node root, String sql, String written) throws SQLException {
         Expression expression = ((Node.Project) root).values().get(0);
         List<Column> columns = root.inputs().get(0).columns();
         Evaluator evaluator = Evaluators.of(expression);

@@ -67,6 +67,22 @@ final class Postgres {
         assertThat(status).as("%s", Files.readString(output)).isZero();
     }
 
+    /** Returns a query as psql prints its view, and as pg_dump does. */
+    List<String> printed(String query) throws SQLException {
+        peer.execute("BEGIN");
+        try {
+            peer.execute("CREATE VIEW printed AS " + query);
+            String pretty =
+                    peer.rows("SELECT pg_get_viewdef('printed', true)").get(0).get(0);
+            peer.execute("SET LOCAL search_path = ''");
+            return List.of(
+                    pretty,
+                    peer.rows("SELECT pg_get_viewdef('public.printed')").get(0).get(0));
+        } finally {
+            peer.execute("ROLLBACK");
+        }
+    }
+
     /** Returns the lines of a file with cases, without its comments. */
     static Stream<String> cases(String file) throws IOException {
         return Files.readAllLines(Path.of("src/conformance/cases", file)).stream()

@@ -1,16 +1,21 @@
 package dev.millrace.sql.planner;
 
+import dev.millrace.sql.plan.SqlException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.sql.expression.TextForms;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -47,6 +52,22 @@ class SpellingsTest {
     @MethodSource("spellings")
     void a_query_has_the_rows_of_postgres(String sql) throws SQLException {
         compare(sql);
+    }
+
+    static Stream<String> views() throws IOException {
+        Stream<String> drawn = IntStream.range(
+                        0, Integer.getInteger("millrace.sql.seeds", Sample.isWhole() ? 1_000 : 20))
+                .mapToObj(seed -> new RandomQueries(new Random(new SplittableRandom(seed).nextLong())).view("v"));
+        return Stream.of(spellings(), Postgres.cases("queries.txt"), drawn).flatMap(views -> views);
+    }
+
+    @ParameterizedTest
+    @MethodSource("views")
+    void so_has_a_view_as_psql_and_pg_dump_print_it(String sql) throws SQLException {
+        assumeFalse(catchThrowable(() -> RandomTables.TABLES.plan(sql)) instanceof SqlException e && e.getMessage().startsWith("the query is too large"), "the query as it was drawn exceeds the limit of operators");
+for (String printed : postgres.printed(sql)) {
+            compare(printed);
+        }
     }
 
     private static void compare(String sql) throws SQLException {

@@ -5,6 +5,7 @@ import dev.millrace.sql.plan.OrderedQuery;
 import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlanner;
 import dev.millrace.sql.plan.SqlException;
+import dev.millrace.sql.plan.SqlFile;
 import dev.millrace.sql.planner.algebra.Variables;
 import dev.millrace.sql.planner.bind.Queries;
 import dev.millrace.sql.planner.syntax.Statement;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Plans SQL that Apache Calcite has parsed. It has no state. Any thread. */
@@ -41,7 +43,7 @@ public final class CalcitePlanner implements QueryPlanner {
             queries.refuse(view, mistake);
             mistakes.add(mistake);
         };
-        for (Statement statement : Statement.parse(sql, refused)) {
+        Consumer<Statement> attempt = statement -> {
             String view = Objects.requireNonNullElse(statement.view(), "");
             try {
                 planned.add(planning.apply(statement));
@@ -50,6 +52,12 @@ public final class CalcitePlanner implements QueryPlanner {
             } catch (StackOverflowError e) {
                 refused.accept(view, Variables.tooLarge().at(statement.line()));
             }
+        };
+        List<Statement> statements = Statement.parse(sql, refused);
+        if (SqlFile.split(sql).isEmpty()) {
+            statements.forEach(attempt);
+        } else {
+            queries.inAnyOrder(statements, attempt);
         }
         // A quoted name or text in a message may have several lines.
         List<SqlException> all = mistakes.stream()

@@ -103,7 +103,7 @@ final class Decimals {
         if (digits + 1 < -DIGITS_MAX) {
             return BigDecimal.valueOf(0, DIGITS_MAX);
         }
-        int scale = scale((int) digits, base.scale());
+        int scale = scale((int) digits, Math.max(base.scale(), exponent.scale()));
         return base.pow(times, new MathContext((int) digits + scale + SIGNIFICANT_DIGITS))
                 .setScale(scale, RoundingMode.HALF_UP);
     }
@@ -112,7 +112,7 @@ final class Decimals {
         return Math.max(0, type.precision() - type.scale());
     }
 
-    private static int scale(int wholeDigits, int scaleMin) {
+    static int scale(int wholeDigits, int scaleMin) {
         return Math.min(DIGITS_MAX, Math.max(SIGNIFICANT_DIGITS - wholeDigits, scaleMin));
     }
 

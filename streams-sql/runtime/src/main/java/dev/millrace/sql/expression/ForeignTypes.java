@@ -1,6 +1,7 @@
 package dev.millrace.sql.expression;
 
 import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import java.util.List;
@@ -29,6 +30,13 @@ public final class ForeignTypes {
             throw new SqlException(use + " does not know the order of the source's type " + Types.name(type)
                     + ": number the values with CASE, or cast them to text");
         }
+    }
+
+    static Expression requireEnum(Expression value, Literal type) {
+        if (!SqlType.ENUM.equals(foreign(value.type()))) {
+            throw Types.unknown(String.valueOf(type.text()));
+        }
+        return value;
     }
 
     static void check(String function, List<Expression> arguments) {

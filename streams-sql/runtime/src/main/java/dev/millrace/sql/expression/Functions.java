@@ -1,5 +1,6 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds typed expressions by PostgreSQL's rules, or throws an {@link SqlException}. A literal of text takes the type that its place wants. */
 public final class Functions {
+
+    /** The call that takes a value and the name of an unknown type. It returns the value if that is of an enum, whose name no table tells. */
+    public static final String AS_ENUM = "as enum";
 
     private static final Set<String> CHANGING =
             Set.of(("now current_timestamp current_date current_time localtime localtimestamp clock_timestamp "
@@ -58,6 +62,9 @@ public final class Functions {
         }
         if (SETS.contains(name)) {
             throw new SqlException(name + " returns several rows: call it in FROM");
+        }
+        if (name.equals(AS_ENUM)) {
+            return ForeignTypes.requireEnum(arguments.get(0), (Literal) arguments.get(1));
         }
         ForeignTypes.check(name, arguments);
         return switch (name) {
@@ -107,6 +114,13 @@ public final class Functions {
         return Types.named(name.toLowerCase(Locale.ROOT));
     }
 
+    /** Returns whether a type, which may have digits, fields or brackets, is one of SQL's own. */
+    public static boolean isType(String written) {
+        return Types.isKnown(written.replaceFirst("[ (\\[].*", "")
+                .replaceFirst("^(bpchar|char|character)$", "text")
+                .toLowerCase(Locale.ROOT));
+    }
+
     /** Returns a number as an integer, a bigint or a numeric: the first that holds it. */
     public static Expression number(String text) {
         BigDecimal number = (BigDecimal) Objects.requireNonNull(TextInput.valueOf(new Literal(text, type("numeric"))));
@@ -123,6 +137,15 @@ public final class Functions {
         Object value = TextInput.valueOf(new Literal(text, SqlType.of(ValueType.INTERVAL)));
         boolean hasMonths = value != null && Interval.of(value).months() != 0;
         return cast(new Literal(text, Types.TEXT), SqlType.of(hasMonths ? ValueType.INTERVAL : ValueType.DURATION));
+    }
+
+    /** Returns an interval of a type with fields, such as {@code day to hour}. */
+    public static Expression interval(String text, String fields) {
+        try {
+            return interval(IntervalText.write(IntervalText.read(text.strip(), fields)));
+        } catch (ValueException | ArithmeticException e) {
+            throw new SqlException("'%.80s' is no interval: write it as 1 day 02:30:00".formatted(text), 0, e);
+        }
     }
 
     private static Literal literal(@Nullable Object value, SqlType type) {

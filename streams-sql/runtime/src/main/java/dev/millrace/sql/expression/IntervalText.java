@@ -50,6 +50,28 @@ final class IntervalText {
         return isNegated ? sum.negated() : sum;
     }
 
+    /**
+     * Reads the text of a type such as {@code interval day to hour}, and drops the parts below its last field.
+     *
+     * @param fields the words behind {@code interval}
+     */
+    static Interval read(String text, String fields) throws ValueException {
+        String last = fields.substring(fields.lastIndexOf(' ') + 1);
+        String timed = fields.equals("minute to second") ? text.replaceFirst("(?<![\\d:])\\d+:[\\d.]+$", "0:$0") : text;
+        Interval whole = read(timed.matches("(.* )?" + AMOUNT) ? timed + " " + last : timed);
+        return switch (last) {
+            case "year" -> new Interval(whole.months() / 12 * 12, 0, Duration.ZERO);
+            case "month" -> new Interval(whole.months(), 0, Duration.ZERO);
+            case "day" -> new Interval(whole.months(), whole.days(), Duration.ZERO);
+            case "hour", "minute" ->
+                new Interval(
+                        whole.months(),
+                        whole.days(),
+                        whole.time().truncatedTo(last.equals("hour") ? ChronoUnit.HOURS : ChronoUnit.MINUTES));
+            default -> whole;
+        };
+    }
+
     private static void readWords(String text, Map<String, String> amounts) throws ValueException {
         Matcher part = PART.matcher(text);
         do {

@@ -3,7 +3,6 @@ package dev.millrace.sql.expression;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression.Call;
-import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -22,7 +21,7 @@ final class NumberFunctions {
     private static final String NUMERICS = "numeric, numeric: numeric";
     private static final String NUMERIC = "numeric: numeric";
     private static final String DOUBLE = "float8: float8";
-    private static final String NO_RESULT = "is outside the function's domain";
+    static final String NO_RESULT = "is outside the function's domain";
 
     private NumberFunctions() {}
 
@@ -74,14 +73,16 @@ final class NumberFunctions {
             case "ceil", "ceiling" -> rounding(is, Math::ceil, RoundingMode.CEILING);
             case "trim_scale" -> is.one(NUMERIC, BigDecimal::stripTrailingZeros);
             case "^", "power", "pow" ->
-                is.two("float8, " + DOUBLE, NumberFunctions::power)
-                        .two(NUMERICS, Decimals::power)
-                        .typed(call -> call.arguments().get(1).type().scale() == 0 ? call.type() : refuseNumeric(call));
+                is.two("float8, " + DOUBLE, NumberFunctions::power).two(NUMERICS, Logarithms::power);
             case "sqrt" -> floating(is, Math::sqrt).one(NUMERIC, Decimals::sqrt);
             case "cbrt" -> floating(is, StrictMath::cbrt);
-            case "exp" -> withoutNumeric(is, a -> a == 1 ? Math.E : checked(StrictMath.exp(a), a, a, false));
-            case "ln" -> withoutNumeric(is, StrictMath::log);
-            case "log", "log10" -> withoutNumeric(is, StrictMath::log10);
+            case "exp" ->
+                floating(is, a -> a == 1 ? Math.E : checked(StrictMath.exp(a), a, a, false))
+                        .one(NUMERIC, Logarithms::exp);
+            case "ln" -> floating(is, StrictMath::log).one(NUMERIC, Logarithms::ln);
+            case "log10" -> commonLogarithm(is);
+            case "log" -> commonLogarithm(is).two(NUMERICS, Logarithms::log);
+
             case "pi" -> is.many(": float8", none -> Math.PI);
             case "degrees" -> floating(is, a -> a / (Math.PI / 180));
             case "radians" -> floating(is, a -> a * (Math.PI / 180));
@@ -118,13 +119,8 @@ final class NumberFunctions {
                 .typed(Decimals::roundedType);
     }
 
-    /** PostgreSQL has an exact overload, so a float's digits would be a wrong answer. */
-    private static void withoutNumeric(Overloads is, DoubleUnaryOperator function) {
-        floating(is, function).one(NUMERIC, a -> a).typed(NumberFunctions::refuseNumeric);
-    }
-
-    private static SqlType refuseNumeric(Call call) {
-        throw new SqlException(call.function() + " is not supported for this numeric: cast it to double precision");
+    private static Overloads commonLogarithm(Overloads is) {
+        return floating(is, StrictMath::log10).one(NUMERIC, (BigDecimal a) -> Logarithms.log(BigDecimal.TEN, a));
     }
 
     private static SqlType sameType(Call call) {

@@ -1,13 +1,12 @@
 package dev.millrace.sql.expression;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
 import dev.millrace.rows.ValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Functions that match text against a pattern. */
 final class PatternFunctions {
@@ -34,7 +33,7 @@ final class PatternFunctions {
                         "text, text: text",
                         0,
                         a -> first(a, "", match -> groups(match).get(0)));
-            case "regexp_substr" -> is.prepared("text, text: text", 0, a -> first(a, "", Matcher::group));
+            case "regexp_substr" -> is.prepared("text, text: text", 0, a -> first(a, "", match -> match.group(0)));
             case "regexp_match" ->
                 is.prepared("text, text, text=: text[]", 0, a -> first(a, a.text(2), PatternFunctions::groups));
             case "regexp_matches" -> is.prepared("text, text, text=: text[][]", 0, PatternFunctions::matches);
@@ -48,67 +47,62 @@ final class PatternFunctions {
     }
 
     private static Binding.Unary<String> test(String source, String flags, boolean wanted) throws ValueException {
-        Pattern pattern = Regex.compile(source, flags, false);
-        return text -> pattern.matcher(text).find() == wanted;
+        Match.Program pattern = Regex.compile(source, flags, false);
+        return text -> pattern.in(text).find() == wanted;
     }
 
-    private static Binding.Unary<String> first(Arguments a, String flags, Binding.Unary<Matcher> result)
+    private static Binding.Unary<String> first(Arguments a, String flags, Binding.Unary<Match> result)
             throws ValueException {
-        Pattern pattern = Regex.compile(a.text(1), flags, true);
+        Match.Program pattern = Regex.compile(a.text(1), flags, true);
         return text -> {
-            Matcher match = pattern.matcher(text);
+            Match match = pattern.in(text);
             return match.find() ? result.apply(match) : null;
         };
     }
 
     private static Binding.Unary<String> matches(Arguments a) throws ValueException {
-        Pattern pattern = Regex.compile(a.text(1), a.text(2).replace("g", ""), true);
+        Match.Program pattern = Regex.compile(a.text(1), a.text(2).replace("g", ""), true);
         return text -> all(pattern, text, a.text(2).contains("g"), PatternFunctions::groups);
     }
 
     private static Binding.Unary<String> count(Arguments a) throws ValueException {
-        Pattern pattern = Regex.compile(a.text(1), "", true);
+        Match.Program pattern = Regex.compile(a.text(1), "", true);
         return text -> all(pattern, text, true, match -> "").size();
     }
 
     private static Binding.Unary<String> extractAll(Arguments a) throws ValueException {
-        Pattern pattern = Regex.compile(a.text(1), "", true);
+        Match.Program pattern = Regex.compile(a.text(1), "", true);
         int group = a.integer(2);
         Operands.require(
-                group >= 0 && group <= pattern.groupCount(), "is no group of the pattern", "count them from 1");
+                group >= 0 && group <= pattern.pattern().groupCount(),
+                "is no group of the pattern",
+                "count them from 1");
         return text -> all(pattern, text, true, match -> match.group(group));
     }
 
-    private static <T> List<T> all(Pattern pattern, String text, boolean isGlobal, Function<Matcher, T> result) {
+    private static <T extends @Nullable Object> List<T> all(
+            Match.Program pattern, String text, boolean isGlobal, Function<Match, T> result) {
         List<T> results = new ArrayList<>();
-        Matcher match = pattern.matcher(text);
-        for (boolean found = match.find(); found; found = isGlobal && findNext(match, text)) {
+        Match match = pattern.in(text);
+        for (boolean found = match.find(); found; found = isGlobal && match.find()) {
             results.add(result.apply(match));
         }
         return results;
     }
 
-    /** After an empty match, RE2 itself would go on in the middle of a surrogate pair. */
-    private static boolean findNext(Matcher match, String text) {
-        int end = match.end();
-        return match.start() < end
-                ? match.find(end)
-                : end < text.length() && match.find(text.offsetByCodePoints(end, 1));
-    }
-
-    private static List<String> groups(Matcher match) {
+    private static List<String> groups(Match match) {
         return IntStream.rangeClosed(Math.min(1, match.groupCount()), match.groupCount())
                 .mapToObj(match::group)
                 .toList();
     }
 
     private static Binding.Unary<String> replace(Arguments a) throws ValueException {
-        Pattern pattern = Regex.compile(a.text(1), a.text(3).replace("g", ""), true);
+        Match.Program pattern = Regex.compile(a.text(1), a.text(3).replace("g", ""), true);
         return text -> {
             StringBuilder result = new StringBuilder();
-            Matcher match = pattern.matcher(text);
+            Match match = pattern.in(text);
             int copied = 0;
-            for (boolean found = match.find(); found; found = a.text(3).contains("g") && findNext(match, text)) {
+            for (boolean found = match.find(); found; found = a.text(3).contains("g") && match.find()) {
                 substitute(a.text(2), match, result.append(text, copied, match.start()));
                 copied = match.end();
             }
@@ -116,7 +110,7 @@ final class PatternFunctions {
         };
     }
 
-    private static void substitute(String template, Matcher match, StringBuilder result) throws ValueException {
+    private static void substitute(String template, Match match, StringBuilder result) throws ValueException {
         for (int at = 0; at < template.length(); at++) {
             boolean isEscape = template.charAt(at) == '\\' && at + 1 < template.length();
             int group = isEscape ? "&123456789".indexOf(template.charAt(at + 1)) : -1;
@@ -131,7 +125,7 @@ final class PatternFunctions {
     }
 
     private static Binding.Unary<String> split(Arguments a) throws ValueException {
-        Pattern pattern = Regex.compile(a.text(1), a.text(2), true);
+        Match.Program pattern = Regex.compile(a.text(1), a.text(2), true);
         return text -> {
             List<String> parts = new ArrayList<>();
             int end = 0;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
@@ -19,9 +20,14 @@ final class Regex {
 
     private static final int DEPTH_MAX = 50;
     private static final Text INVALID = Text.withRemedy("is no valid regular expression", "correct it");
-    private static final Text UNSUPPORTED = Text.withRemedy(
-            "has a back reference, a lookaround, a word boundary or an unknown escape", "write the pattern without it");
+    private static final Text UNSUPPORTED =
+            Text.withRemedy("has a back reference, a lookaround or an unknown escape", "write the pattern without it");
     private static final String LETTERS = "\\pL\\pM\\p{Nl}";
+    static final String WORD = LETTERS + "\\p{Nd}_";
+    private static final String WORD_START = "\\b(?m:^)";
+    private static final String WORD_END = "\\b(?m:$)";
+    private static final Map<String, String> BOUNDARIES = Map.of(
+            "\\y", "\\b", "\\Y", "\\B", "\\m", WORD_START, "[[:<:]]", WORD_START, "\\M", WORD_END, "[[:>:]]", WORD_END);
     private static final java.util.regex.Pattern QUANTIFIER =
             java.util.regex.Pattern.compile("(?:[*+?]|\\{(?:\\d{1,3},)?(\\d{1,3}),?})(\\?)?");
 
@@ -30,6 +36,7 @@ final class Regex {
 
     private final String source;
     private final boolean ignoresCase;
+    private final boolean hasCells;
     private int at;
     private int size;
     private int groups;
@@ -38,12 +45,13 @@ final class Regex {
 
     private Regex(String source, boolean ignoresCase) {
         this.source = source;
+        this.hasCells = BOUNDARIES.keySet().stream().anyMatch(source::contains);
         this.at = source.startsWith("(?i)") ? 4 : 0;
         this.ignoresCase = ignoresCase || at > 0;
     }
 
     /** @param extracts whether the extent of a match matters */
-    static Pattern compile(String source, String flags, boolean extracts) throws ValueException {
+    static Match.Program compile(String source, String flags, boolean extracts) throws ValueException {
         Operands.require(flags.matches("[ic]*"), "has an unsupported flag", "use i, or g where all matches count");
         Regex regex = new Regex(source, flags.endsWith("i"));
         String translated = regex.alternatives(0).text();
@@ -53,7 +61,9 @@ final class Regex {
                 "mixes lazy quantifiers with greedy ones or with |",
                 "use one kind");
         try {
-            return Pattern.compile(translated, Pattern.DOTALL | (regex.hasLazy ? 0 : Pattern.LONGEST_MATCH));
+            return new Match.Program(
+                    Pattern.compile(translated, Pattern.DOTALL | (regex.hasLazy ? 0 : Pattern.LONGEST_MATCH)),
+                    regex.hasCells);
         } catch (PatternSyntaxException e) {
             throw new ValueException(INVALID);
         }
@@ -83,6 +93,11 @@ final class Regex {
     private Part quantified(int depth) throws ValueException {
         int sizeBefore = size++;
         Operands.require(depth < DEPTH_MAX, "is a pattern with too many levels", "simplify it");
+        for (Map.Entry<String, String> boundary : BOUNDARIES.entrySet()) {
+            if (size <= SIZE_MAX && take(boundary.getKey())) {
+                return new Part(boundary.getValue(), 0);
+            }
+        }
         Part part = atom(depth);
         Matcher quantifier = QUANTIFIER.matcher(source).region(at, source.length());
         if (quantifier.lookingAt()) {
@@ -120,7 +135,9 @@ final class Regex {
                     case '\\' -> take("A") ? "^" : take("Z") ? "$" : "[" + escaped() + "]";
                     default -> "[" + range(code, code) + "]";
                 };
-        return new Part(text, text.equals("^") || text.equals("$") ? 0 : 1);
+        return text.equals("^") || text.equals("$")
+                ? new Part(text, 0)
+                : new Part(hasCells ? Match.cellOf(text) : text, 1);
     }
 
     private String escaped() throws ValueException {
@@ -170,7 +187,7 @@ final class Regex {
             case "d", "digit" -> "0-9";
             case "s", "space" ->
                 "\\t-\\r \\x{1680}\\x{2000}-\\x{2006}\\x{2008}-\\x{200a}\\x{2028}\\x{2029}\\x{205f}\\x{3000}";
-            case "w", "word" -> LETTERS + "\\p{Nd}_";
+            case "w", "word" -> WORD;
             case "alnum" -> LETTERS + "\\p{Nd}";
             case "alpha" -> LETTERS;
             case "upper" -> ignoresCase ? LETTERS : "\\p{Lu}";

@@ -15,7 +15,6 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
@@ -27,14 +26,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a value from its text, as PostgreSQL does. Dates are in ISO 8601's order only. */
+/** Reads a value from its text, as PostgreSQL does. */
 final class TextInput {
 
     private static final Pattern WHOLE = Pattern.compile("[-+]?\\d+");
     private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d+)([eE][-+]?\\d+)?");
     private static final Pattern UUID = Pattern.compile("(\\p{XDigit}{4}-?){7}\\p{XDigit}{4}");
-    private static final Pattern SHORT_DATE =
-            Pattern.compile("^(\\d{4})(?:[-/](\\d\\d?)[-/](\\d\\d?)|(\\d\\d)(\\d\\d))(?!\\d)");
+
     private static final Pattern ELEMENT =
             Pattern.compile("(?s)\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"\\s*|([^\"\\\\{},]++)),");
 
@@ -116,7 +114,8 @@ final class TextInput {
     }
 
     private static Object time(String text, ValueType kind) throws ValueException {
-        Temporal time = TimeText.parse(text);
+        Temporal time = TimeText.parseIfValid(text);
+        time = time == null ? DateText.time(text) : time;
         if (time == null || time instanceof LocalDate) {
             throw new ValueException("is no time of day as 10:15:30");
         }
@@ -127,24 +126,12 @@ final class TextInput {
         if (Times.isInfinite(text)) {
             return text.startsWith("-") ? LocalDateTime.MIN : LocalDateTime.MAX;
         }
-        int space = text.lastIndexOf(' ');
-        String suffix = space < 0 ? "" : text.substring(space + 1);
-        if (suffix.contains("/")) {
-            LocalDateTime local = timestamp(text.substring(0, space).replace('/', '-'), ValueType.LOCAL_TIMESTAMP);
-            ZoneId zone = TimeFunctions.zone(suffix);
-            return kind == ValueType.TIMESTAMP ? TimeFunctions.toUtc(local, zone) : local;
-        }
-        boolean isBc = suffix.equals("BC");
-        String iso = text.equalsIgnoreCase("epoch") ? "1970-01-01" : text.substring(0, isBc ? space : text.length());
-        Temporal time = TimeText.parse(iso);
-        time = time != null
-                ? time
-                : TimeText.parse(
-                        SHORT_DATE.matcher(iso).replaceFirst("$1-$2$4-$3$5").replaceAll("-(\\d)(?!\\d)", "-0$1"));
+        // TimeText takes the earlier of a region's two offsets when the clocks go back, and PostgreSQL the later one.
+        Temporal time =
+                text.contains("/") ? null : TimeText.parseIfValid(text.equalsIgnoreCase("epoch") ? "1970-01-01" : text);
         if (time == null || !time.isSupported(ChronoField.YEAR) || time.get(ChronoField.YEAR) < 1) {
-            throw new ValueException("is no date or timestamp as 2024-03-01 10:15:30");
+            return DateText.timestamp(text, kind);
         }
-        time = isBc ? time.with(ChronoField.ERA, 0) : time;
         // A type without a zone ignores the offset.
         return time instanceof OffsetDateTime zoned && kind != ValueType.TIMESTAMP
                 ? zoned.toLocalDateTime()

@@ -78,7 +78,13 @@ final class TimeFunctions {
                         .prepared("text, timestamp: timestamptz", 1, a -> shift(zone(a.text(0)), true));
             case "to_char" ->
                 is.prepared("timestamptz, text: text", 0, a -> TimeFormat.writer(a.text(1), "UTC"))
-                        .prepared("timestamp, text: text", 0, a -> TimeFormat.writer(a.text(1), ""));
+                        .prepared("timestamp, text: text", 0, a -> TimeFormat.writer(a.text(1), ""))
+                        .form(
+                                "numeric, text: text; WHOLE, text: text; FLOAT, text: text",
+                                call -> call.prepared(
+                                        0,
+                                        a -> NumberFormat.writer(
+                                                a.text(1), call.type(0).kind())));
             case "to_date" -> is.prepared("text, text: date", 0, a -> TimeFormat.reader(a.text(1)));
             case "to_timestamp" ->
                 is.one("float8: timestamptz", TimeFunctions::ofEpoch)

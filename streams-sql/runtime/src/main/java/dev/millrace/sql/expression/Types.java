@@ -72,13 +72,21 @@ final class Types {
         };
     }
 
+    static boolean isKnown(String name) {
+        return BY_NAME.containsKey(name);
+    }
+
+    static SqlException unknown(String type) {
+        return unknown("type", type, BY_NAME.keySet());
+    }
+
     static SqlType named(String name) {
         if (name.endsWith("[]")) {
             return arrayOf(named(name.substring(0, name.length() - 2)));
         }
         ValueType kind = BY_NAME.get(name);
         if (kind == null) {
-            throw unknown("type", name, BY_NAME.keySet());
+            throw unknown(name);
         }
         return name.equals("jsonb") ? SqlType.JSONB : SqlType.of(kind);
     }

@@ -23,6 +23,19 @@ final class Casts {
     static Expression of(Expression value, String type) {
         if (type.matches("(varchar|char(acter)? varying)\\([1-9]\\d{0,7}\\)")) {
             return call("left", of(value, "text"), Functions.number(type.replaceAll("\\D", "")));
+        } else if (type.matches("(char|character|bpchar)(\\([1-9]\\d{0,7}\\))?")) {
+            // Like a column of this type, the value has no blanks at its end.
+            String length = type.contains("(") || type.equals("bpchar") ? type.replaceFirst("\\w+", "") : "(1)";
+            return call("rtrim", of(value, "varchar" + length));
+        } else if (type.startsWith("interval ")) {
+            if (!(value instanceof Literal literal) || value.type().kind() != ValueType.STRING) {
+                throw new SqlException("a cast to " + type + " is supported only for a literal: cast to interval");
+            }
+            return literal.text() == null
+                    ? of(value, "interval")
+                    : Functions.interval(literal.text(), type.substring("interval ".length()));
+        } else if (type.equals("unknown") && value instanceof Literal) {
+            return value;
         } else if (type.equals("jsonb")) {
             return call("jsonb", value);
         } else if (type.equals("interval") && value.type().kind() == ValueType.DURATION) {
@@ -43,8 +56,7 @@ final class Casts {
         }
         Matcher parts = TYPE.matcher(written);
         if (written.matches("(char|character|bpchar)(\\(.*)?")) {
-            throw new SqlException(
-                    "the type " + written + " pads with spaces, which is not supported: use text or varchar(n)");
+            throw new SqlException("an array of " + written + " is not supported: use text[]");
         } else if (!parts.matches() || parts.group(2) == null) {
             return Functions.type(written);
         }
@@ -61,13 +73,14 @@ final class Casts {
 
     /** Returns the name of a type in PostgreSQL's catalog. */
     static String nameOf(String type) {
-        String name = type.replaceAll("[(\\[].*| without time zone", "");
+        String name = type.replaceAll("[(\\[].*| without time zone|(?<=interval) .*", "");
         return switch (name) {
             case "smallint" -> "int2";
             case "int", "integer" -> "int4";
             case "bigint" -> "int8";
             case "real" -> "float4";
             case "float", "double precision" -> "float8";
+            case "char", "character" -> "bpchar";
             case "decimal" -> "numeric";
             case "boolean" -> "bool";
             case "character varying" -> "varchar";

@@ -25,6 +25,9 @@ record Field(
 
     static final Expression ALWAYS = new Literal("true", Expressions.BOOLEAN);
 
+    /** Stands for {@link #present} in the only column of a function, whose alias names that value and no row. */
+    static final Expression NO_ROW = new Literal(null, Expressions.BOOLEAN);
+
     Field(String table, String name, Expression value, boolean qualifiedOnly, List<Reference> key) {
         this(table, name, value, qualifiedOnly, key, ALWAYS);
     }
@@ -35,6 +38,10 @@ record Field(
 
     Field with(Expression other) {
         return new Field(table, name, other, qualifiedOnly, key, present);
+    }
+
+    Field withoutRow() {
+        return new Field(table, name, value, qualifiedOnly, key, NO_ROW);
     }
 
     /** Returns this column on a side that an outer join may lack. The mark of an inner outer join stays. */

@@ -52,7 +52,10 @@ record From(Queries queries, Scope outer, List<Field> before) {
         return switch (node.getKind()) {
             case AS -> {
                 List<String> names = Queries.namesOf(operands.subList(1, operands.size()));
-                yield item(operands.get(0), names.get(0)).as(names.get(0), names.subList(1, names.size()));
+                Rows rows = item(operands.get(0), names.get(0)).as(names.get(0), names.subList(1, names.size()));
+                boolean isValue = operands.get(0).getKind() == SqlKind.COLLECTION_TABLE
+                        && rows.fields().size() == 1;
+                yield isValue ? new Rows(rows.relation(), map(rows.fields(), Field::withoutRow)) : rows;
             }
             case LATERAL -> new From(queries, outer.inner(before), List.of()).item(operands.get(0), alias);
             case EXPLICIT_TABLE -> bind(operands.get(0));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,28 @@ final class Names {
         List<String> parts = List.of(table.split("\\.", -1));
         return String.join(
                 ".", parts.subList(Math.max(0, parts.size() - written.split("\\.", -1).length), parts.size()));
+    }
+
+    /**
+     * Returns the tables that {@code schema.table} or {@code database.schema.table} can mean. The database counts only if a source has its name.
+     *
+     * @param originOf gives a table's name with its schema, or without one if any fits
+     */
+    static List<String> inSchema(String written, List<String> tables, Function<String, String> originOf) {
+        List<String> parts = List.of(written.split("\\.", -1));
+        if (parts.size() < 2 || parts.size() > 3) {
+            return List.of();
+        }
+        String table = parts.get(parts.size() - 1);
+        String qualified = parts.get(parts.size() - 2) + "." + table;
+        Predicate<String> isOfSource = name -> name.startsWith(parts.get(0) + ".");
+        boolean namesSource = tables.stream().anyMatch(isOfSource);
+        List<String> candidates = tables.stream()
+                .distinct()
+                .filter(name -> !namesSource || isOfSource.test(name) || (parts.size() == 3 && !name.contains(".")))
+                .toList();
+        List<String> exact = matching(qualified, candidates, name -> tail(originOf.apply(name), qualified));
+        return exact.isEmpty() ? matching(table, candidates, originOf) : exact;
     }
 
     static SqlException unknown(String thing, String written, Collection<String> known) {

@@ -23,7 +23,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -51,6 +53,7 @@ public final class Queries {
     private final Map<String, Table> tables = new HashMap<>();
     private final Map<String, Node> views = new LinkedHashMap<>();
     private final Map<String, SqlException> refused = new HashMap<>();
+    private WaitingViews waiting = new WaitingViews(List.of(), view -> {});
 
     public Queries(Catalog catalog) {
         this.catalog = catalog;
@@ -84,6 +87,12 @@ public final class Queries {
         return new OrderedQuery(new Query("query", statement.line(), root), width, order);
     }
 
+    /** Passes each view to its planning, so that it can read all others. */
+    public void inAnyOrder(List<Statement> statements, Consumer<Statement> planning) {
+        waiting = new WaitingViews(statements, planning);
+        waiting.planAll();
+    }
+
     /** Notes a view that has a mistake. A statement that reads it fails with the same one. */
     public void refuse(String view, SqlException mistake) {
         refused.put(view, mistake);
@@ -91,12 +100,15 @@ public final class Queries {
 
     /** Marks hinder the optimizer, so only a statement that needs them gets them. */
     private Rows bind(Statement statement) {
+        boolean ofReader = marksRows;
         marksRows = false;
         try {
             return bind(statement.query(), Scope.EMPTY);
         } catch (Scope.UnmarkedRowException e) {
             marksRows = true;
             return bind(statement.query(), Scope.EMPTY);
+        } finally {
+            marksRows = ofReader;
         }
     }
 
@@ -160,30 +172,48 @@ public final class Queries {
         if (!local.isEmpty()) {
             return local.get(0).getValue().get();
         }
-        var view = Names.matching(written, views.entrySet(), Map.Entry::getKey);
+        List<String> own = concat(concat(views.keySet(), refused.keySet()), waiting.names());
+        List<String> view = Names.matching(written, own, name -> name);
         if (!view.isEmpty()) {
-            return read(view.get(0).getValue()).as(view.get(0).getKey(), List.of());
-        }
-        var mistaken = Names.matching(written, refused.entrySet(), Map.Entry::getKey);
-        if (!mistaken.isEmpty()) {
-            throw mistaken.get(0).getValue();
+            return view(view.get(0)).as(view.get(0), List.of());
         }
         List<String> names = catalog.names();
         List<String> whole = Names.matching(written, names, name -> name);
         List<String> found =
                 whole.isEmpty() ? Names.matching(written, names, name -> Names.tail(name, written)) : whole;
-        if (found.isEmpty()) {
+        if (!found.isEmpty()) {
+            return scan(single(written, found)).as(found.get(0), List.of());
+        }
+        List<String> inSchema =
+                Names.inSchema(written, concat(own, names), name -> own.contains(name) ? name : catalog.origin(name));
+        if (inSchema.isEmpty()) {
             throw Names.unknown(
                     "table",
                     written,
-                    concat(
-                            concat(scope.queries().keySet(), views.keySet()),
-                            map(names, name -> Names.tail(name, written))));
-        } else if (found.size() > 1) {
+                    concat(concat(scope.queries().keySet(), own), map(names, name -> Names.tail(name, written))));
+        }
+        String name = single(written, inSchema);
+        return (own.contains(name) ? view(name) : scan(name)).as(written, List.of());
+    }
+
+    private static String single(String written, List<String> found) {
+        if (found.size() > 1) {
             throw new SqlException("the table '" + written + "' is ambiguous: write " + String.join(" or ", found));
         }
-        return read(new Node.Scan(tables.computeIfAbsent(found.get(0), catalog::table)))
-                .as(found.get(0), List.of());
+        return found.get(0);
+    }
+
+    private Rows view(String name) {
+        waiting.require(name);
+        Node root = views.get(name);
+        if (root == null) {
+            throw Objects.requireNonNull(refused.get(name));
+        }
+        return read(root);
+    }
+
+    private Rows scan(String name) {
+        return read(new Node.Scan(tables.computeIfAbsent(name, catalog::table)));
     }
 
     Rows read(Node node) {

@@ -106,6 +106,8 @@ record Scope(List<Field> fields, @Nullable Scope outer, Map<String, Supplier<Row
             throw new SqlException("the row '" + table + "' has two columns with one name: rename one with AS");
         } else if (present == null) {
             throw new UnmarkedRowException();
+        } else if (present.equals(Field.NO_ROW)) {
+            return new Field(table, first.value());
         }
         Expression row = Functions.row(names, map(columns, Field::value));
         Expression value =

@@ -8,6 +8,7 @@ import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.planner.algebra.Expressions;
@@ -136,7 +137,9 @@ record TableFunctions(From from) {
     }
 
     private static long millisOf(Term term, Block block) {
-        if (Expressions.valueOf(block.value(term)) instanceof Duration duration
+        Expression size = block.value(term);
+        boolean isText = size instanceof Literal && size.type().kind() == ValueType.STRING;
+        if (Expressions.valueOf(isText ? Casts.of(size, "interval") : size) instanceof Duration duration
                 && duration.equals(Duration.ofMillis(duration.toMillis()))) {
             return duration.toMillis();
         }

@@ -1,6 +1,7 @@
 package dev.millrace.sql.planner.syntax;
 
 import dev.millrace.sql.plan.SqlException;
+import dev.millrace.sql.plan.SqlFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,12 +27,30 @@ public record Statement(@Nullable String view, List<String> columns, SqlNode que
     private static final int VIEWS_MAX = 1_000;
 
     /**
-     * Parses one query, or several views.
+     * Parses one query, several views, or the files of a folder.
      *
      * @param refused gets the mistake of each statement that is left out, with the name of its view or an empty one
      */
     public static List<Statement> parse(String sql, BiConsumer<String, SqlException> refused) {
-        Words words = new Words(sql);
+        List<SqlFile> files = SqlFile.split(sql);
+        if (files.isEmpty()) {
+            return parse(new Words(sql, 1), refused);
+        }
+        if (files.size() > VIEWS_MAX || sql.length() > Words.CHARACTERS_MAX) {
+            throw new SqlException("the folder has too much SQL: split it into several jobs");
+        }
+        List<Statement> views = new ArrayList<>();
+        for (SqlFile file : files) {
+            List<Statement> own = parse(
+                    new Words(file.text(), file.firstLine()),
+                    (view, mistake) -> refused.accept(view.isEmpty() ? file.view() : view, mistake));
+            own.forEach(one -> views.add(new Statement(
+                    Objects.requireNonNullElse(one.view, file.view()), one.columns, one.query, one.line)));
+        }
+        return views;
+    }
+
+    private static List<Statement> parse(Words words, BiConsumer<String, SqlException> refused) {
         List<Statement> statements = new ArrayList<>();
         for (boolean isEmpty = true; isEmpty || !words.peek(0).isEmpty(); ) {
             if (words.skip(";")) {
@@ -78,7 +97,8 @@ public record Statement(@Nullable String view, List<String> columns, SqlNode que
         if (!words.take().equals("view")) {
             throw new SqlException("a job creates only views: write CREATE VIEW name AS SELECT ...");
         }
-        return words.takeName();
+        words.skip("if", "not", "exists");
+        return words.takeLastName();
     }
 
     private static Statement view(String view, Words words, int line) {
@@ -89,13 +109,23 @@ public record Statement(@Nullable String view, List<String> columns, SqlNode que
             } while (words.skip(","));
             words.expect(")");
         }
+        if (words.skip("with", "(")) {
+            // The options are about PostgreSQL's storage and privileges.
+            while (!words.peek(0).matches("[);]?")) {
+                words.take();
+            }
+            words.expect(")");
+        }
         words.expect("as");
         return new Statement(view, columns, parseQuery(tokensOfQuery(words)), line);
     }
 
     private static Tokens tokensOfQuery(Words words) {
         if (!Set.of("select", "with", "values", "table", "(").contains(words.peek(0))) {
-            throw new SqlException("'%.40s' starts no query: write SELECT or CREATE VIEW".formatted(words.take()));
+            String first = words.take();
+            throw first.equals("{")
+                    ? words.unexpectedAt(words.position(), words.line())
+                    : new SqlException("'%.40s' starts no query: write SELECT or CREATE VIEW".formatted(first));
         }
         return new Tokens(words);
     }

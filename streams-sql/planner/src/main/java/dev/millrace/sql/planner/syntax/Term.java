@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.util.Litmus;
 
 /** An expression as it is written. */
 public sealed interface Term {
@@ -48,6 +50,21 @@ public sealed interface Term {
         List<Term> found = new ArrayList<>();
         operands().forEach(operand -> found.addAll(operand.find(wanted)));
         return found;
+    }
+
+    /** Returns whether two terms differ only in their lines. */
+    default boolean repeats(Term other) {
+        if (this instanceof Name name) {
+            return other instanceof Name same && name.parts.equals(same.parts);
+        } else if (this instanceof Value value) {
+            return other instanceof Value same && value.expression.equals(same.expression);
+        } else if (this instanceof Subquery subquery) {
+            return other instanceof Subquery same && subquery.query.equalsDeep(same.query, Litmus.IGNORE);
+        }
+        return other.is(function())
+                && operands().size() == other.operands().size()
+                && IntStream.range(0, operands().size())
+                        .allMatch(at -> operand(at).repeats(other.operand(at)));
     }
 
     default boolean hasSubquery() {

@@ -8,6 +8,7 @@ import dev.millrace.sql.plan.SqlType;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -118,11 +119,17 @@ public final class Terms {
     private static Term readCall(SqlCall call, int line) {
         List<Term> operands = all(call.getOperandList());
         String name = call.getOperator().getName();
+        if (!Set.of("AS", "ROW", "row", "count").contains(name)) {
+            operands.replaceAll(Terms::wholeRow);
+        }
         if (call.getOperator() instanceof SqlUnresolvedFunction function) {
             SqlIdentifier written = function.getNameAsId();
-            if (!written.isSimple() || written.isComponentQuoted(0)) {
+            if (!written.isSimple() || (written.isComponentQuoted(0) && !name.matches("[a-z_][a-z0-9_]*"))) {
                 throw new SqlException("unknown function '" + written + "': write its name without quotes or a schema");
-            } else if (returnsSet(name)) {
+            } else if (written.isComponentQuoted(0) && name.equals("position")) {
+                // As a plain function, it takes the text first.
+                Collections.reverse(operands);
+            } else if (returnsSet(name) && !written.isComponentQuoted(0)) {
                 operands.remove(0);
             } else if (name.contains("json")) {
                 operands.replaceAll(Terms::asValue);
@@ -148,7 +155,7 @@ public final class Terms {
                 throw new SqlException("only = ANY and <> ALL take an array: write (SELECT unnest(...))");
             }
             Term any = set.is("LIST")
-                    ? call("= any", operands.get(0), set.operand(0))
+                    ? PrintedTerms.comparison("= any", operands.get(0), set.operand(0))
                     : call("ANY", operands.get(0), set, text(comparison.sql, line));
             return all ? call("not", any) : any;
         }
@@ -157,15 +164,19 @@ public final class Terms {
                 : spellOut(new Term.Call(name, operands, line));
     }
 
-    /** Makes one value of {@code t.*} or {@code (a, b)}, which are several values elsewhere. */
+    /** Makes one value of {@code t.*}. */
+    private static Term wholeRow(Term term) {
+        return term instanceof Term.Name star && star.parts().size() > 1
+                ? new Term.Name(
+                        star.parts().stream()
+                                .map(part -> part.isEmpty() ? "*" : part)
+                                .toList(),
+                        term.line())
+                : term;
+    }
+
+    /** Makes one value of {@code (a, b)}, which a comparison takes apart. */
     private static Term asValue(Term term) {
-        if (term instanceof Term.Name star && star.parts().size() > 1) {
-            return new Term.Name(
-                    star.parts().stream()
-                            .map(part -> part.isEmpty() ? "*" : part)
-                            .toList(),
-                    term.line());
-        }
         return term.is("ROW")
                 ? new Term.Call(
                         "row", term.operands().stream().map(Terms::asValue).toList(), term.line())
@@ -186,7 +197,7 @@ public final class Terms {
                 first.is("SORTED") ? new Term.Call("SORTED", last.operand(1).operands(), term.line()) : term;
             case "ITEM" ->
                 last.is("CAST") && last.operands().size() == 1
-                        ? call("CAST", first, last.operand(0))
+                        ? PrintedTerms.cast(first, last.operand(0))
                         : last.is("GROUP") ? first : call("item", first, last);
             case "DOT" ->
                 last instanceof Term.Name field ? call("field", first, text(field.last(), term.line())) : term;
@@ -196,7 +207,7 @@ public final class Terms {
                 call("or", between(first, term.operand(1), last), between(first, last, term.operand(1)));
             case "IN" -> in(first, last);
             case "=" -> equal(first, last);
-            case "<>" -> first.is("ROW") ? call("not", equal(first, last)) : term;
+            case "<>" -> first.is("ROW") ? call("not", equal(first, last)) : PrintedTerms.comparison("<>", first, last);
             case "SIMILAR TO" -> new Term.Call("similar", term.operands(), term.line());
             default ->
                 term.function().matches("NOT|I?LIKE|ARRAY|IS .*")
@@ -228,7 +239,7 @@ public final class Terms {
         if (!left.is("ROW")
                 || !right.is("ROW")
                 || left.members().size() != right.members().size()) {
-            return call("=", left, right);
+            return PrintedTerms.comparison("=", left, right);
         }
         return new Term.Call(
                 "and",
@@ -266,10 +277,10 @@ public final class Terms {
                 && PRECEDENCE.getOrDefault(chain.element().operand(0).text(), 0) >= precedenceMin) {
             Term sign = chain.pop().operand(0);
             Term right = infix(chain, PRECEDENCE.getOrDefault(sign.text(), 0) + 1);
-            left = new Term.Call(
+            left = PrintedTerms.pattern(new Term.Call(
                     sign.text(),
                     sign.text().equals("timezone") ? List.of(right, left) : List.of(left, right),
-                    sign.line());
+                    sign.line()));
         }
         return left;
     }
@@ -278,7 +289,7 @@ public final class Terms {
         return new Term.Value(new Literal(text, TEXT), line);
     }
 
-    private static Term call(String function, Term... operands) {
+    static Term call(String function, Term... operands) {
         return new Term.Call(function, List.of(operands), operands[0].line());
     }
 }

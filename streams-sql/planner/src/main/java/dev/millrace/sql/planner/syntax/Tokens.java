@@ -4,6 +4,8 @@ import dev.millrace.rows.contract.problem.HelpPage;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.SqlException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,7 +41,7 @@ final class Tokens {
 
     private final Words words;
     private final List<Token> tokens = new ArrayList<>();
-    private final List<String> written = new ArrayList<>();
+    private final List<Integer> positions = new ArrayList<>();
     private boolean afterOperand;
     private int depth;
 
@@ -57,11 +59,11 @@ final class Tokens {
     }
 
     SqlException unexpected(Token token) {
-        return Words.unexpected(token.image.isEmpty() ? "" : written.get(token.beginColumn), token.beginLine);
+        return words.unexpectedAt(positions.get(token.beginColumn) + (token.image.isEmpty() ? 1 : 0), token.beginLine);
     }
 
     void translateNext() {
-        if (translatePhrase()) {
+        if (skipNoise() || translatePhrase()) {
             return;
         }
         String word = words.take();
@@ -93,10 +95,25 @@ final class Tokens {
         }
     }
 
+    /** Skips words that change nothing here. */
+    private boolean skipNoise() {
+        if (words.peek(0).equals("with") && depth == 0 && !tokens.isEmpty()) {
+            return words.skip("with", "data") || words.skip("with", "no", "data");
+        }
+        return (words.peek(3).equals("(") && words.skip("pg_catalog", "."))
+                || words.skip("collate", "\"C\"")
+                || (words.peek(2).equals(")") && words.skip("returning", "text"));
+    }
+
     private boolean translatePhrase() {
-        if (words.skip("::")) {
+        if (afterOperand && words.skip("operator", "(", "pg_catalog", ".")) {
+            operator(words.take());
+            words.expect(")");
+        } else if (words.skip("variadic", "array", "[")) {
+            translateElements();
+        } else if (words.skip("::")) {
             signs("[");
-            marker("CAST", type(words.takeName()));
+            marker("CAST", type(words.takeLastName()));
             signs("]");
         } else if (words.skip("at", "time", "zone")) {
             operator("timezone");
@@ -126,6 +143,15 @@ final class Tokens {
         return true;
     }
 
+    /** Reads the elements of an array, and skips its closing bracket. */
+    private void translateElements() {
+        descend();
+        for (int open = 0; open > 0 || !words.skip("]"); translateNext()) {
+            open += words.peek(0).equals("[") ? 1 : words.peek(0).equals("]") ? -1 : 0;
+        }
+        depth--;
+    }
+
     private void translateName(String word) {
         if (Keywords.isKeyword(words.peek(-2), word, words.peek(0))) {
             signs(word);
@@ -136,9 +162,13 @@ final class Tokens {
                 || words.peek(0).equals("precision")
                 || (words.peek(0).startsWith("with") && words.peek(2).equals("zone"))) {
             typedLiteral(type(word));
+        } else if (Terms.returnsSet(word) && (afterOperand || words.peek(-2).equals("as"))) {
+            // PostgreSQL prints the name of the function as its alias.
+            name(word);
         } else {
             Token name = name(word);
             if (words.skip("(")) {
+                MissingSyntax.refuseFunction(word);
                 parentheses(name);
             }
         }
@@ -165,13 +195,16 @@ final class Tokens {
             throw Words.unexpected(literal, words.line());
         }
         String text = literal.substring(1, literal.length() - 1).replace("''", "'");
-        if (type.equals("interval") && UNIT.matcher(words.peek(0)).matches()) {
-            text += " " + words.take();
-            if (!text.matches("[+-]?\\d+( \\w+|\\.\\d+ seconds?)")) {
-                throw new SqlException("a unit behind an interval needs a whole number: write interval '1.5 hours'");
-            }
+        marker("CAST", text, type + fields(type));
+    }
+
+    /** Reads the fields behind an interval, such as {@code day to hour}. */
+    private String fields(String type) {
+        if (!type.equals("interval") || !UNIT.matcher(words.peek(0)).matches()) {
+            return "";
         }
-        marker("CAST", text, type);
+        String first = " " + words.take();
+        return UNIT.matcher(words.peek(1)).matches() && words.skip("to") ? first + " to " + words.take() : first;
     }
 
     /** Reads the rest of a type, and returns a text such as {@code timestamp with time zone(3)[]}. */
@@ -185,17 +218,12 @@ final class Tokens {
         if (words.skip("with", "time", "zone") || words.skip("without", "time", "zone")) {
             name += " " + words.peek(-3) + " time zone";
         }
-        if (name.equals("interval") && UNIT.matcher(words.peek(0)).matches()) {
-            throw Words.unexpected(words.take(), words.line());
-        }
-        return name + digits + (words.skip("[", "]") ? "[]" : "");
+        return name + digits + fields(name) + (words.skip("[", "]") ? "[]" : "");
     }
 
     /** Reads up to the closing parenthesis. Keywords between the arguments of a function become commas. */
     private void parentheses(Token function) {
-        if (++depth > DEPTH_MAX) {
-            throw new SqlException("parentheses are nested deeper than " + DEPTH_MAX + ": name some parts with WITH");
-        }
+        descend();
         boolean isWindow = function.image == null && WindowTokens.beginsAt(words);
         signs("(");
         if (isWindow) {
@@ -214,12 +242,15 @@ final class Tokens {
             signs(",");
         }
         boolean first = true;
+        int start = tokens.size();
+        Set<String> seen = new HashSet<>();
         boolean isSorted = false;
         while (!words.skip(")")) {
+            seen.add(words.peek(0));
             if (name.equals("cast") && words.skip("as")) {
                 function.image = "CAST";
                 signs(",");
-                text(type(words.takeName()));
+                text(type(words.takeLastName()));
             } else if (name.endsWith("_agg") && !isSorted && words.skip("order", "by")) {
                 beginOrder();
                 isSorted = true;
@@ -255,8 +286,26 @@ final class Tokens {
             signs(",");
             marker("ORDINALITY");
         }
+        if (seen.contains("join") && !seen.contains("select") && isAliasNext()) {
+            // The grammar takes no alias for a join in parentheses.
+            signs("select", "*", "from");
+            Collections.rotate(tokens.subList(start, tokens.size()), 3);
+        }
         signs(")");
         depth--;
+    }
+
+    private boolean isAliasNext() {
+        String word = words.peek(0);
+        return word.equals("as")
+                || Words.isQuotedName(word)
+                || (Words.isName(word) && !Keywords.isKeyword(")", word, words.peek(1)));
+    }
+
+    private void descend() {
+        if (++depth > DEPTH_MAX) {
+            throw new SqlException("parentheses are nested deeper than " + DEPTH_MAX + ": name some parts with WITH");
+        }
     }
 
     private void beginOrder() {
@@ -320,7 +369,7 @@ final class Tokens {
         token.beginLine = token.endLine = words.line();
         token.beginColumn = token.endColumn = tokens.size();
         tokens.add(token);
-        written.add(words.peek(-1));
+        positions.add(words.position());
         afterOperand = true;
         return token;
     }

@@ -10,8 +10,12 @@ import java.util.stream.IntStream;
 
 /** Splits a text by PostgreSQL's rules, and reads the words in order. Names without quotes are in lower case. */
 final class Words {
-    private static final int CHARACTERS_MAX = 500_000;
+    static final int CHARACTERS_MAX = 500_000;
     private static final int STATEMENT_WORDS_MAX = 30_000;
+
+    /** The words on each side of a mistake that may name its cause. */
+    private static final int CONTEXT = 4;
+
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{M}\\p{N}_$]*+");
     private static final Pattern NUMBER = Pattern.compile("(?:\\d++\\.?+\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?+");
     private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
@@ -27,11 +31,13 @@ final class Words {
 
     private final List<String> words = new ArrayList<>();
     private final List<Integer> lines = new ArrayList<>();
+    private final int firstLine;
     private int next;
 
-    Words(String sql) {
+    Words(String sql, int firstLine) {
+        this.firstLine = firstLine;
         Matcher word = WORD.matcher(sql);
-        int line = 1;
+        int line = firstLine;
         int statementStart = 0;
         for (int at = 0; word.find(at); ) {
             int end = word.group().equals("/*") ? endOfComment(sql, at, line) : word.end();
@@ -95,6 +101,28 @@ final class Words {
         return isName(word) ? word : word.substring(1, word.length() - 1).replace("\"\"", "\"");
     }
 
+    /** Takes a name that may have a schema before it, and returns its last part. */
+    String takeLastName() {
+        String name = takeName();
+        while (skip(".")) {
+            name = takeName();
+        }
+        return name;
+    }
+
+    /** Returns the position of the last word taken. */
+    int position() {
+        return next - 1;
+    }
+
+    /** Refuses the word at a position. */
+    SqlException unexpectedAt(int position, int line) {
+        List<String> around = IntStream.rangeClosed(position - CONTEXT, position + CONTEXT)
+                .mapToObj(at -> peek(at - next))
+                .toList();
+        return MissingSyntax.in(around, line).orElseGet(() -> unexpected(peek(position - next), line));
+    }
+
     /** Takes the words if all of them come next. */
     boolean skip(String... expected) {
         boolean found = IntStream.range(0, expected.length).allMatch(at -> peek(at).equals(expected[at]));
@@ -110,7 +138,7 @@ final class Words {
 
     /** Returns the line of the last word taken. */
     int line() {
-        return lines.isEmpty() ? 1 : lines.get(Math.max(0, Math.min(next, lines.size()) - 1));
+        return lines.isEmpty() ? firstLine : lines.get(Math.max(0, Math.min(next, lines.size()) - 1));
     }
 
     static SqlException unexpected(String word, int line) {
