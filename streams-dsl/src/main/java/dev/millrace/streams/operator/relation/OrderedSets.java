@@ -8,11 +8,14 @@ import dev.millrace.streams.plan.AggregateCall.Kind;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.utils.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one group's values for a percentile or a mode, at a logarithmic cost for each change.
+ * Keeps one group's values for a percentile or a mode. A percentile remembers its value, the <em>pivot</em>, and how many lie below that.
+ * Each change then moves it by at most one value.
  *
  * @param key the start of all its keys in the store
  */
@@ -22,27 +25,24 @@ record OrderedSets(RowStore store, byte[] key, AggregateCall call) {
     // 1.00.
     private static final byte COUNTS = 1;
     private static final byte RANKING = 2;
-    private static final byte FORMS = 3;
 
     void add(Object value, long weight) {
         var out = new BinaryOutput(2 * Long.BYTES);
         SortKeys.write(value, requireNonNull(call.orderedSet()).descending(), false, out);
         byte[] order = out.toBytes();
-        Object[] row = {value};
+        Member member = Member.of(order, new Object[] {value});
+        bag(VALUES).add(member, weight);
         if (call.kind() == Kind.MODE) {
-            bag(FORMS).add(Member.of(order, row), weight);
             long copies = bag(COUNTS).add(Member.of(order, new Object[0]), weight);
             rank(order, copies - weight, -1);
             rank(order, copies, 1);
             return;
         }
-        var tree = new RowTree(store, key);
-        for (long left = weight; left > 0; left--) {
-            tree.add(order, row);
-        }
-        for (long left = weight; left < 0; left++) {
-            tree.remove(tree.positionOf(order, row));
-        }
+        StoreEntry.Plain pivot = store.entry(key, StoreEntry.Plain::new);
+        byte[] id = pivot.row == null ? member.id : (byte[]) requireNonNull(pivot.row[1]);
+        long below = pivot.number(0) + (Arrays.compareUnsigned(member.id, id) < 0 ? weight : 0);
+        pivot.row = bag(VALUES).size() == 0 ? null : new Object[] {below, id};
+        store.onChanged(pivot);
     }
 
     private void rank(byte[] order, long copies, int sign) {
@@ -58,23 +58,33 @@ record OrderedSets(RowStore store, byte[] key, AggregateCall call) {
     /** @param count of the values; not 0 */
     Object result(long count) {
         if (call.kind() == Kind.MODE) {
-            return first(FORMS, (byte[]) first(RANKING, Bytes.EMPTY));
+            return first(VALUES, (byte[]) first(RANKING, Bytes.EMPTY));
         }
         double fraction = requireNonNull(call.orderedSet()).fraction();
         if (call.kind() == Kind.PERCENTILE_DISC) {
-            return valueAt(Math.max(0, (long) Math.ceil(fraction * count) - 1));
+            return valueAt(Math.max(0, (long) Math.ceil(fraction * count) - 1), true);
         }
         double position = fraction * (count - 1);
         long below = (long) position;
-        return position == below ? valueAt(below) : interpolate(valueAt(below), valueAt(below + 1), position - below);
+        Object lower = valueAt(below, true);
+        return position == below ? lower : interpolate(lower, valueAt(below + 1, false), position - below);
     }
 
     private Object first(byte part, byte[] order) {
         return requireNonNull(requireNonNull(bag(part).first(order)).row()[0]);
     }
 
-    private Object valueAt(long position) {
-        return requireNonNull(new RowTree(store, key).get(position).row()[0]);
+    private Object valueAt(long position, boolean movesPivot) {
+        StoreEntry.Plain pivot = store.entry(key, StoreEntry.Plain::new);
+        byte[] id = (byte[]) requireNonNull(requireNonNull(pivot.row)[1]);
+        var walk = new Walk(pivot.number(0), position);
+        bag(VALUES).scan(id, walk.isForward, walk::passes);
+        Member found = requireNonNull(walk.last);
+        if (movesPivot && !Arrays.equals(id, found.id)) {
+            pivot.row = new Object[] {walk.below, found.id};
+            store.onChanged(pivot);
+        }
+        return requireNonNull(found.row()[0]);
     }
 
     private static Object interpolate(Object from, Object to, double share) {
@@ -83,5 +93,29 @@ record OrderedSets(RowStore store, byte[] key, AggregateCall call) {
             return start.plus((long) Math.rint(share * micros), ChronoUnit.MICROS);
         }
         return (Double) from + share * ((Double) to - (Double) from);
+    }
+
+    /** Counts the values on the way from the pivot to a position. */
+    private static final class Walk {
+        final long position;
+        final boolean isForward;
+
+        @Nullable
+        Member last;
+
+        /** The values below the last one. */
+        long below;
+
+        Walk(long belowPivot, long position) {
+            this.position = position;
+            this.isForward = position >= belowPivot;
+            this.below = belowPivot;
+        }
+
+        boolean passes(Member member) {
+            below += isForward ? (last == null ? 0 : last.copies) : -member.copies;
+            last = member;
+            return position < below || position >= below + member.copies;
+        }
     }
 }

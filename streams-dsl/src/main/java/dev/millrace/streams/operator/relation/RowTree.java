@@ -151,10 +151,9 @@ final class RowTree {
         Path path = null;
         long position = 0;
         for (TreePage page = root; ; page = below(path.item())) {
-            int ahead = page.isLeaf() ? 0 : 1;
-            int at = 0;
-            while (at + ahead < page.items.size() && Arrays.compareUnsigned(page.items.get(at + ahead).id, id) < 0) {
-                position += page.items.get(at++).rows;
+            int at = page.placeOf(id);
+            for (int before = 0; before < at; before++) {
+                position += page.items.get(before).rows;
             }
             path = new Path(path, page, at, position);
             if (page.isLeaf()) {

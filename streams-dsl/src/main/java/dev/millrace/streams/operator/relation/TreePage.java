@@ -107,6 +107,22 @@ final class TreePage extends StoreEntry {
         return sum;
     }
 
+    /** Returns the index of the first row from an id on, or in a branch that of the last child which may have earlier rows. */
+    int placeOf(byte[] id) {
+        int ignored = isLeaf() ? 0 : 1; // The first child takes all rows before the second.
+        int low = ignored;
+        int high = items.size();
+        while (low < high) {
+            int middle = (low + high) / 2;
+            if (Arrays.compareUnsigned(items.get(middle).id, id) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - ignored;
+    }
+
     int bytes() {
         return (int) sum(item -> item.id.length + item.data.length);
     }

@@ -64,10 +64,13 @@ class OverTest {
     }
 
     @Test
-    void a_median_follows_a_tree_that_grows_and_shrinks() {
+    void a_median_and_ranks_follow_a_table_that_grows_and_shrinks() {
         var random = new Random(1);
         try (var query = new QueryDriver(TABLES.plan(
-                "CREATE VIEW v AS SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM t", null, 1))) {
+                "CREATE VIEW v AS SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM t;"
+                        + "CREATE VIEW r AS SELECT max(n) FROM (SELECT row_number() OVER (ORDER BY amount) AS n FROM t) x",
+                null,
+                1))) {
             for (int size : List.of(3_000, 1_000, 1, 2_000, 0, 100)) {
                 while (amounts.size() < size) {
                     put(query, amounts.size(), random.nextInt(60));
@@ -84,6 +87,8 @@ class OverTest {
                         .findFirst()
                         .orElse(null);
                 assertThat(query.rows("v")).containsExactly(Collections.singletonList(median));
+                assertThat(query.rows("r"))
+                        .containsExactly(Collections.singletonList(size == 0 ? null : Long.valueOf(size)));
             }
         }
     }

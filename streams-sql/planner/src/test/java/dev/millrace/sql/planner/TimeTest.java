@@ -138,6 +138,23 @@ class TimeTest {
     }
 
     @Test
+    void a_window_closes_with_its_median_and_its_subtotals() {
+        String sql =
+                "SELECT who, percentile_cont(0.5) WITHIN GROUP (ORDER BY amount), mode() WITHIN GROUP (ORDER BY amount) FROM "
+                        + tumble("clicks") + " GROUP BY window_end, ROLLUP (who)";
+        try (var query = new QueryDriver(plan(sql, GRACE_MS, 1, false))) {
+            for (long amount = 0; amount < 20; amount++) {
+                click(query, 1, amount);
+            }
+            assertThat(query.rows("result")).isEmpty();
+
+            click(query, 13, 0);
+            assertThat(query.rows("result"))
+                    .containsExactlyInAnyOrder(List.of(1L, 9.5, 0L), Arrays.asList(null, 9.5, 0L));
+        }
+    }
+
+    @Test
     void takes_either_bound_of_a_window_as_the_key() {
         assertThat(plan(SUMS, null, 1, false).views().get(0).result().key()).containsExactly("window_start");
     }
