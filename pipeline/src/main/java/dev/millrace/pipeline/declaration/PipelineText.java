@@ -86,6 +86,7 @@ public final class PipelineText {
         if (job.sql() != null) {
             put(keys, "sql", job.sql().text());
             put(keys, "grace", job.sql().grace());
+            put(keys, "idle", job.sql().idle());
         }
         put(keys, "source", job.source());
         put(keys, "class", job.className());

@@ -182,6 +182,11 @@ final class Sections {
                         .place()
                         .error("is for a job with sql: set the grace period of the windows in the code");
             }
+            if (job.get("grace").isAbsent() && !job.get("idle").isAbsent()) {
+                throw job.get("idle")
+                        .place()
+                        .error("closes the windows of a job with sql and grace: set those, or remove it");
+            }
             TopicNames.requirePart(job.name(), quoted(job));
             Map<String, String> config = job.get("config").settings();
             if (registryUrl != null) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstLine of the text in that file
  * @param keepsLines false if YAML has folded the lines of the text
  * @param grace as the user typed it; null without one
+ * @param idle likewise
  * @param partitions of the state
  * @param checks empty except in the job of the pipeline's checks, whose own text is only for people
  */
@@ -36,6 +37,7 @@ public record Sql(
         int firstLine,
         boolean keepsLines,
         @Nullable String grace,
+        @Nullable String idle,
         int partitions,
         Map<String, Sql> checks) {
 
@@ -58,6 +60,7 @@ public record Sql(
                 files,
                 variables,
                 job.get("grace").word(),
+                job.get("idle").word(),
                 partitions(job.get("settings"), parallelism));
     }
 
@@ -66,14 +69,14 @@ public record Sql(
         Map<String, Sql> checks = new TreeMap<>();
         for (Entry check : section.entries("{negative_stock: SELECT * FROM stock WHERE count < 0}")) {
             TopicNames.requirePart(check.name(), Text.of(check.place().at(), ": checks: '" + check.name() + "'"));
-            checks.put(check.name(), of(check, files, variables, null, 1));
+            checks.put(check.name(), of(check, files, variables, null, null, 1));
         }
         String text = checks.entrySet().stream()
                 .map(check ->
                         "-- " + check.getKey() + "\n" + check.getValue().text().strip())
                 .collect(Collectors.joining("\n"));
         Places places = section.place().places();
-        return new Sql(text, places.file(), places.line(section.place().path()), false, null, 1, checks);
+        return new Sql(text, places.file(), places.line(section.place().path()), false, null, null, 1, checks);
     }
 
     private static Sql of(
@@ -81,6 +84,7 @@ public record Sql(
             Function<String, Path> files,
             Map<String, String> variables,
             @Nullable String grace,
+            @Nullable String idle,
             int partitions) {
         String text = sql.requiredText("write a query, or name a .sql file");
         boolean isFile = FILE_NAME.matcher(text.strip()).matches();
@@ -96,12 +100,14 @@ public record Sql(
                     1,
                     true,
                     grace,
+                    idle,
                     partitions,
                     Map.of());
         }
         Place block = sql.place().child(YamlFile.LITERAL_TEXT);
         Places places = block.places();
-        return new Sql(text, places.file(), places.line(block.path()), block.exists(), grace, partitions, Map.of());
+        return new Sql(
+                text, places.file(), places.line(block.path()), block.exists(), grace, idle, partitions, Map.of());
     }
 
     /** Joins the .sql files of a folder and of those below it. They are sorted by name, so that moving one keeps the plan. */

@@ -6,8 +6,10 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.CodeFiles;
 import dev.millrace.pipeline.code.JobCode;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.declaration.Durations;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
+import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobInspection;
 import dev.millrace.pipeline.job.StateSetting;
@@ -45,6 +47,14 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
     /** Does the same for a job in SQL, with the stored form of its plan. */
     static PlannedJob of(Pipeline pipeline, String name, String plan) {
         Map<String, String> settings = new TreeMap<>(Map.of(SqlJob.PLAN, plan));
+        Optional.ofNullable(pipeline.jobs().get(name))
+                .map(Pipeline.Job::sql)
+                .map(Sql::idle)
+                .map(idle -> Durations.parseMs(
+                        idle,
+                        "length of time",
+                        pipeline.places().place("jobs", name).child("idle")))
+                .ifPresent(idleMs -> settings.put(SqlJob.IDLE_MS, Long.toString(Math.max(1, idleMs))));
         if (pipeline.isChecks(name)) {
             settings.put(ChecksQuery.NAMES, String.join(",", pipeline.checks().keySet()));
         }

@@ -17,6 +17,7 @@ import dev.millrace.streams.StreamsConfig;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.record.topic.Format;
 import dev.millrace.streams.record.topic.TopicFormat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -28,6 +29,9 @@ public final class SqlJob implements Job {
 
     /** The name of that setting in the config of the job's connector. */
     public static final String PLAN_SETTING = AbstractJobConnector.SETTINGS_PREFIX + PLAN;
+
+    /** The setting with the pause of the input after which the wall clock closes windows. */
+    public static final String IDLE_MS = "idle.ms";
 
     /** The setting of the connector with the query's text, for people. */
     public static final String TEXT_SETTING = "job.sql";
@@ -76,9 +80,11 @@ public final class SqlJob implements Job {
                     + StreamsConfig.PROCESSING_GUARANTEE_CONFIG + " to " + StreamsConfig.EXACTLY_ONCE_V2);
         }
         String plan = context.setting(PLAN, "");
+        String idleMs = context.setting(IDLE_MS, "");
+        Duration idle = idleMs.isEmpty() ? null : Duration.ofMillis(Long.parseLong(idleMs));
         var rows = new TopicRows(new TopicFormat(formatIn(config), config), SqlTypes::description);
         try {
-            return QueryTopology.of(PlanJson.read(plan), rows).ofQuery(Digests.of(List.of(plan)));
+            return QueryTopology.of(PlanJson.read(plan), rows, idle).ofQuery(Digests.of(List.of(plan)));
         } catch (SqlException e) {
             throw new PipelineException("job " + context.name() + ": " + e.getMessage(), e);
         }

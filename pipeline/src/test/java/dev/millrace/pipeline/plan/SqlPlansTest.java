@@ -555,6 +555,7 @@ class SqlPlansTest {
             {sql: TABLE orders, source: A.java}                    | jobs.q.source: sql is set too
             {class: A, grace: 1m}                                  | jobs.q.grace: is for a job with sql
             {sql: TABLE orders, grace: soon}                       | jobs.q.grace: is no length of time
+            {sql: TABLE orders, idle: 1m}                          | jobs.q.idle: closes the windows of a job with sql and grace
             {sql: TABLE orders, settings: {plan: x}}               | jobs.q.settings.plan: a query takes only
             {sql: "SELECT '${env:HOME}' FROM orders"}              | takes no reference
             {sql: CREATE VIEW orders AS TABLE db.customers}        | sources.orders writes the topic orders too
