@@ -118,10 +118,18 @@ final class Aggregates {
         return zip(List.copyOf(results.values()), List.copyOf(results.keySet()));
     }
 
-    private static boolean names(Term leaf, Field field) {
+    private boolean names(Term leaf, Field field) {
         return leaf instanceof Term.Name name
-                ? name.last().equalsIgnoreCase(field.name())
+                ? name.last().equalsIgnoreCase(field.name()) || isRowOf(name, field)
                 : leaf instanceof Term.Value value && value.expression().equals(field.value());
+    }
+
+    private boolean isRowOf(Term.Name name, Field field) {
+        return name.parts().size() == 1
+                && !name.last().isEmpty()
+                && block.scope.columnsOf(name.last()).contains(field)
+                && block.scope.fields().stream()
+                        .noneMatch(column -> column.name().equalsIgnoreCase(name.last()));
     }
 
     private Expression bind(Term term) {

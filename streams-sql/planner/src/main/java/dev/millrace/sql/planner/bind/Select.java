@@ -87,7 +87,13 @@ final class Select {
     Rows finish(List<Field> fields, boolean distinct) {
         boolean isShown = tail != null && tail.equals(block.queries.shown);
         Relation unordered = block.relation;
-        List<Order> order = map(orderBy, item -> Rankings.orderOf(item, sortValue(Rankings.valueOf(item), fields)));
+        List<Order> order = map(
+                orderBy,
+                item -> Rankings.orderOf(
+                        item,
+                        distinct
+                                ? selectedValue(Rankings.valueOf(item), fields)
+                                : sortValue(Rankings.valueOf(item), fields)));
         if (!distinctOn.isEmpty()) {
             rankings.keep(
                     map(distinctOn, term -> requireKey(sortValue(term, fields), "DISTINCT ON")),
@@ -174,6 +180,13 @@ final class Select {
 
     /** In GROUP BY, a column of the input goes before one of the result. */
     private Term groupOf(Term term) {
+        if (TableFunctions.returnsSet(term)) {
+            return items.stream()
+                    .map(Item::term)
+                    .filter(term::repeats)
+                    .findFirst()
+                    .orElse(term);
+        }
         if (term instanceof Term.Name name
                 && name.parts().size() == 1
                 && Block.at(term.line(), () -> block.scope.find("", name.last()) == null)) {
@@ -182,6 +195,13 @@ final class Select {
             return named.isEmpty() ? term : single(named, name).term;
         }
         return term instanceof Term.Value ? atPosition(term, items).term : term;
+    }
+
+    /** PostgreSQL prints a position in ORDER BY as its expression. A subquery that is bound again would be another value. */
+    private Expression selectedValue(Term term, List<Field> fields) {
+        int at = map(items, item -> term.hasSubquery() && term.repeats(item.term))
+                .indexOf(true);
+        return at < 0 ? sortValue(term, fields) : fields.get(at).value();
     }
 
     /** In ORDER BY, a column of the result goes before one of the input. */
