@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 record OrderedSets(RowStore store, byte[] key, AggregateCall call) {
 
-    // The bags of a mode: each value's number of copies, the values by that number, and their forms, such as 1.0 and
-    // 1.00.
+    private static final byte VALUES = 0;
+
+    // A mode also has the copies of each value, with 1.0 and 1.00 as one, and the values by that number.
     private static final byte COUNTS = 1;
     private static final byte RANKING = 2;
 

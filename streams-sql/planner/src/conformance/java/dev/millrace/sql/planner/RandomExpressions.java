@@ -24,7 +24,7 @@ record RandomExpressions(Random random, RandomQueries queries) {
         ARRAY("ARRAY[1, 2]; '{}'::int[]; NULL::int[]", "ARRAY[({I})::int, 2]; ({A} || {A}); array_remove({A}, 1)"),
         BOOLEAN("true; false; NULL::bool", """
                 ({B} AND {B}); ({B} OR {B}); ({B} OR {B}); (NOT {B}); ({B} IS NOT TRUE); ({I} BETWEEN {I} AND {I}); ({I} IN (1, 2, {I}));
-                ({I} NOT IN (0, NULL)); ({T} LIKE 'a%'); ({I} = {N}); ({I} < {F}); ({I} = ANY ({A}))""");
+                ({I} NOT IN (0, NULL)); ({T} LIKE 'a%'); ({I} = {N}); ({I} < {F}); ({I} = ANY (coalesce({A})))""");
 
         private final List<String> literals;
         private final List<String> forms;

@@ -1,13 +1,13 @@
 package dev.millrace.sql.planner;
 
-import dev.millrace.sql.plan.SqlException;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.sql.expression.TextForms;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.SqlException;
 import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -64,8 +64,11 @@ class SpellingsTest {
     @ParameterizedTest
     @MethodSource("views")
     void so_has_a_view_as_psql_and_pg_dump_print_it(String sql) throws SQLException {
-        assumeFalse(catchThrowable(() -> RandomTables.TABLES.plan(sql)) instanceof SqlException e && e.getMessage().startsWith("the query is too large"), "the query as it was drawn exceeds the limit of operators");
-for (String printed : postgres.printed(sql)) {
+        assumeFalse(
+                catchThrowable(() -> RandomTables.TABLES.plan(sql)) instanceof SqlException e
+                        && e.getMessage().startsWith("the query is too large"),
+                "the query as it was drawn exceeds the limit of operators");
+        for (String printed : postgres.printed(sql)) {
             compare(printed);
         }
     }

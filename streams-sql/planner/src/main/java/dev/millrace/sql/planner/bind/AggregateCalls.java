@@ -74,8 +74,8 @@ record AggregateCalls(
             case "count" ->
                 measure(
                         Aggregate.Kind.COUNT,
-                        argument instanceof Term.Name star && star.last().isEmpty() && !distinct
-                                ? presence(star)
+                        argument instanceof Term.Name star && star.parts().equals(List.of("")) && !distinct
+                                ? null
                                 : value(argument));
             case "sum" -> measure(Aggregate.Kind.SUM, number(name, argument));
             case "avg" -> average(number(name, argument));
@@ -103,12 +103,6 @@ record AggregateCalls(
                     + " is text: cast it. For a file, millrace preview names the value that is no number");
         }
         return value;
-    }
-
-    /** Returns a value that is null where an outer join lacks the row of {@code t.*}; null to count all rows. */
-    private @Nullable Expression presence(Term.Name star) {
-        List<String> table = star.parts().subList(0, star.parts().size() - 1);
-        return table.isEmpty() ? null : block.value(new Term.Name(table, star.line()));
     }
 
     private Expression average(Expression value) {
@@ -143,7 +137,7 @@ record AggregateCalls(
         Object constant = Expressions.valueOf(
                 Casts.of(fractions, fractions.type().kind() == ValueType.ARRAY ? "float8[]" : "float8"));
         if (constant instanceof List<?> several && !several.isEmpty()) {
-            List<Expression> values = map(several, at::apply);
+            List<Expression> values = map(several, at);
             return call("case", call("is not null", values.get(0)), Functions.call("array", values));
         }
         return at.apply(constant);

@@ -124,10 +124,11 @@ final class Aggregates {
                 : leaf instanceof Term.Value value && value.expression().equals(field.value());
     }
 
+    /** Returns whether a name is the whole row of a field's table: {@code t.*}, or {@code t} if no column has that name. */
     private boolean isRowOf(Term.Name name, Field field) {
-        return name.parts().size() == 1
-                && !name.last().isEmpty()
-                && block.scope.columnsOf(name.last()).contains(field)
+        String table = String.join(".", only(name.parts(), part -> !part.equals("*")));
+        return !table.isEmpty()
+                && block.scope.columnsOf(table).contains(field)
                 && block.scope.fields().stream()
                         .noneMatch(column -> column.name().equalsIgnoreCase(name.last()));
     }

@@ -154,6 +154,10 @@ final class Tokens {
 
     private void translateName(String word) {
         if (Keywords.isKeyword(words.peek(-2), word, words.peek(0))) {
+            if (word.equals("is")
+                    && words.peek(words.peek(0).equals("not") ? 1 : 0).equals("distinct")) {
+                closeGroup();
+            }
             signs(word);
         } else if (afterOperand && words.peek(0).equals("join") && word.matches("asof|anti|semi")) {
             // As an alias, it would turn another dialect's join into an inner one.
@@ -309,7 +313,7 @@ final class Tokens {
     }
 
     private void beginOrder() {
-        if (afterOperand) {
+        if (!tokens.get(tokens.size() - 1).image.equals("(")) {
             signs(",");
         }
         marker("SORTED");
