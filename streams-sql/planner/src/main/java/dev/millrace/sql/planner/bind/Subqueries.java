@@ -149,10 +149,16 @@ record Subqueries(Block block) {
         var shown = queries.shown;
         queries.shown =
                 query instanceof Term.Subquery subquery && subquery.query() instanceof SqlOrderBy tail ? tail : null;
-        Rows rows = withColumns(block.subquery(query), 1);
-        List<Relation.Order> order = queries.shownOrder;
-        queries.shown = shown;
         queries.shownOrder = List.of();
+        try {
+            return array(withColumns(block.subquery(query), 1), queries.shownOrder);
+        } finally {
+            queries.shown = shown;
+            queries.shownOrder = List.of();
+        }
+    }
+
+    private Expression array(Rows rows, List<Relation.Order> order) {
         var calls = new AggregateCalls(block, false, null, measure -> total(rows.relation(), "array", List.of(measure))
                 .get(0));
         return call(

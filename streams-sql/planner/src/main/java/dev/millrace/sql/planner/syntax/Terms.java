@@ -119,7 +119,7 @@ public final class Terms {
     private static Term readCall(SqlCall call, int line) {
         List<Term> operands = all(call.getOperandList());
         String name = call.getOperator().getName();
-        if (!Set.of("AS", "ROW", "row", "count").contains(name)) {
+        if (!Set.of("AS", "ROW", "row").contains(name)) {
             operands.replaceAll(Terms::wholeRow);
         }
         if (call.getOperator() instanceof SqlUnresolvedFunction function) {
