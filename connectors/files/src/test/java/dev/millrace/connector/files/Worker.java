@@ -4,6 +4,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.TargetFigures;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -176,6 +177,7 @@ final class Worker implements OffsetStorageReader {
                     case "errantRecordReporter" -> reporter;
                     case "offset" -> rewinds.put(arguments[0], arguments[1]);
                     case "topicIdsOf" -> Map.of();
+                    case "figures" -> new TargetFigures();
                     case "replace" -> true;
                     case "completed" -> completed;
                     default -> null;
