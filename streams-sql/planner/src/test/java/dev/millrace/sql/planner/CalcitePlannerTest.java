@@ -19,6 +19,7 @@ class CalcitePlannerTest {
     private static final Tables TABLES = new Tables()
             .with("shop.orders", "id int, customer int, amount int", true, "id")
             .with("shop.customers", "id int, country text", true, "id")
+            .with("order_lines", "order_id int, item text, count int", true)
             .with("tickets", "id int, level foreign enum, host foreign inet, details json", true, "id")
             .with("clicks", "page text, ts timestamptz", false);
 
@@ -34,7 +35,12 @@ class CalcitePlannerTest {
                                 .get(0)
                                 .result()
                                 .key()))
-                .containsExactly(List.of("country"), List.of("id"), List.of("window_start", "page"));
+                .containsExactly(
+                        List.of("country"),
+                        List.of("id"),
+                        List.of("id"),
+                        List.of("id"),
+                        List.of("window_start", "page"));
     }
 
     @Test
