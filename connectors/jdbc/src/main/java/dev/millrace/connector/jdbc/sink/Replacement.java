@@ -89,6 +89,10 @@ final class Replacement {
         }
     }
 
+    boolean hasRetiredRows(String topic) {
+        return retired.containsKey(topic);
+    }
+
     /** Returns whether the present step does more than write its records. */
     boolean isActive() {
         return !due.isEmpty() || altered.isActive();

@@ -322,8 +322,11 @@ public final class Sink implements TableWriter {
             partitions.reload();
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
-            if (reports != null && !writer.replacement().isActive()) { // Old rows go without any record.
-                reports.update(ownTopics);
+            if (reports != null) {
+                // Retired rows may go without any record, which would look like a table that someone has emptied.
+                reports.update(ownTopics.stream()
+                        .filter(topic -> !writer.replacement().hasRetiredRows(topic))
+                        .collect(Collectors.toSet()));
             }
         } catch (JdbiException e) {
             if (!database.isTransient(e)) {
