@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstLine of the text in that file
  * @param keepsLines false if YAML has folded the lines of the text
  * @param grace as the user typed it; null without one
- * @param idle likewise
+ * @param idle as the user typed it; null without one
  * @param partitions of the state
  * @param checks empty except in the job of the pipeline's checks, whose own text is only for people
  */

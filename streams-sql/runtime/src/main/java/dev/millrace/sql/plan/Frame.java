@@ -3,7 +3,7 @@ package dev.millrace.sql.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows around the current one that a function with OVER reads.
+ * The part of a partition that a function with OVER reads for each row.
  *
  * @param start its offset, negative before the current row; null if unbounded. For a range, only its sign
  */
