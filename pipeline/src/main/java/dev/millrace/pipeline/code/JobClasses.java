@@ -106,7 +106,7 @@ final class JobClasses {
 
     private Optional<String> nearest(String name) throws IOException {
         List<String> found = jobs();
-        Collection<String> jobs = found.isEmpty() ? classNames() : found;
+        Collection<String> jobs = found.isEmpty() ? classNames(artifacts) : found;
         return jobs.stream()
                 .filter(job -> ("." + job.replace('$', '.')).endsWith("." + name))
                 .findFirst()
@@ -116,7 +116,7 @@ final class JobClasses {
     /** Returns the public jobs or, without any, the others. */
     private List<String> jobs() throws IOException {
         List<ClassHeader> jobs = new ArrayList<>();
-        for (String name : classNames()) {
+        for (String name : classNames(artifacts)) {
             if (isJobType(name)) {
                 header(name).filter(job -> !Modifier.isAbstract(job.access())).ifPresent(jobs::add);
             }
@@ -128,7 +128,7 @@ final class JobClasses {
                 .toList();
     }
 
-    private Set<String> classNames() throws IOException {
+    static Set<String> classNames(List<Artifact> artifacts) throws IOException {
         Set<String> names = new TreeSet<>();
         for (Artifact artifact : artifacts) {
             try (var jar = new ZipFile(artifact.path().toFile())) {

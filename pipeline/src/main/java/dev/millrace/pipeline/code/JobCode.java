@@ -45,25 +45,17 @@ public record JobCode(String className, List<Artifact> artifacts, Map<String, Ou
                     pipeline.classPath(),
                     new Packer(pipeline.directory(), CodeCache.ofUser()));
         } catch (IOException | UncheckedIOException e) {
-            throw new PipelineException(
-                    "job " + job + ": its code can't be packed (" + e + "): check the permissions and the free space",
-                    e);
+            throw unpacked(job, e);
         }
     }
 
     static JobCode of(
             String job, @Nullable String className, @Nullable Path source, List<Path> classPath, Packer packer)
             throws IOException {
-        List<Artifact> libraries = new ArrayList<>();
-        for (Path entry : classPath) {
-            libraries.addAll(packer.binaries(existing("classpath: ", entry)));
-        }
+        List<Artifact> libraries = libraries(classPath, packer);
         List<Artifact> own =
                 source == null ? libraries : pack(existing("job " + job + ": source: ", source), libraries, packer);
-        Map<String, Artifact> distinct = new LinkedHashMap<>();
-        Stream.concat(own.stream(), libraries.stream())
-                .forEach(artifact -> distinct.putIfAbsent(artifact.digest(), artifact));
-        List<Artifact> artifacts = List.copyOf(distinct.values());
+        List<Artifact> artifacts = distinct(own, libraries);
         try (URLClassLoader loader = loader(artifacts)) {
             var classes = new JobClasses(loader, own);
             String name =
@@ -75,12 +67,33 @@ public record JobCode(String className, List<Artifact> artifacts, Map<String, Ou
         }
     }
 
-    private static List<Artifact> pack(Path source, List<Artifact> libraries, Packer packer) throws IOException {
+    static PipelineException unpacked(String job, Exception cause) {
+        return new PipelineException(
+                "job " + job + ": its code can't be packed (" + cause + "): check the permissions and the free space",
+                cause);
+    }
+
+    static List<Artifact> libraries(List<Path> classPath, Packer packer) throws IOException {
+        List<Artifact> libraries = new ArrayList<>();
+        for (Path entry : classPath) {
+            libraries.addAll(packer.binaries(existing("classpath: ", entry)));
+        }
+        return libraries;
+    }
+
+    static List<Artifact> distinct(List<Artifact> own, List<Artifact> libraries) {
+        Map<String, Artifact> distinct = new LinkedHashMap<>();
+        Stream.concat(own.stream(), libraries.stream())
+                .forEach(artifact -> distinct.putIfAbsent(artifact.digest(), artifact));
+        return List.copyOf(distinct.values());
+    }
+
+    static List<Artifact> pack(Path source, List<Artifact> libraries, Packer packer) throws IOException {
         Sources sources = Sources.of(source);
         return sources.isEmpty() ? packer.binaries(source) : List.of(packer.compiled(source, sources, libraries));
     }
 
-    private static Path existing(String key, Path path) {
+    static Path existing(String key, Path path) {
         if (!Files.exists(path)) {
             throw new PipelineException(key + path + " is not there: build it, or correct the entry");
         }

@@ -166,7 +166,7 @@ public record Pipeline(
      * A streams job.
      *
      * @param className a class with a constructor without arguments; null for the only job in the source
-     * @param source a Java file, a jar, or a folder of sources or classes; null for the pipeline's class path
+     * @param source a Java file, a jar, or a folder of sources or classes; null for the pipeline's class path. With a query, it has the user's functions
      * @param config settings of the streams library
      * @param settings the job's own settings
      * @param sql null for a job in Java

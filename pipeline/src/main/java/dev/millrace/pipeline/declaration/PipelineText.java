@@ -88,7 +88,7 @@ public final class PipelineText {
             put(keys, "grace", job.sql().grace());
             put(keys, "idle", job.sql().idle());
         }
-        put(keys, "source", job.source());
+        put(keys, job.sql() == null ? "source" : "functions", job.source());
         put(keys, "class", job.className());
         put(keys, "instances", job.instances() == 1 ? null : job.instances());
         put(keys, "config", LiteralSecrets.BY_NAME.mask(new TreeMap<>(job.config())));

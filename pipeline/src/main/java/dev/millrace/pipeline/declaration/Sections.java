@@ -168,10 +168,15 @@ final class Sections {
         Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
         for (Entry job : root.get("jobs").entries("{sales: {source: Sales.java}}")) {
             String className = job.with(PipelineKeys.JOB).get("class").word();
-            String source = job.get("source").word();
+
             Sql sql = job.get("sql").place().exists()
                     ? Sql.of(job, path -> resolve(job.get("sql"), path), variables, parallelism)
                     : null;
+            if (sql == null && !job.get("functions").isAbsent()) {
+                throw job.get("functions").place().error("is for a job with sql: write its query, or remove it");
+            }
+            Entry code = job.get(sql == null ? "source" : "functions");
+            String source = code.word();
             if (className == null && source == null && sql == null) {
                 throw job.place()
                         .error(
@@ -204,7 +209,7 @@ final class Sections {
                     job.name(),
                     new Pipeline.Job(
                             className,
-                            source == null ? null : resolve(job.get("source"), source),
+                            source == null ? null : resolve(code, source),
                             instances == null ? parallelism : instances.intValue(),
                             Map.copyOf(config),
                             Map.copyOf(settings),

@@ -5,6 +5,7 @@ import dev.millrace.streams.Topology;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.testing.TestRecord;
 import dev.millrace.streams.testing.TopologyDriver;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,7 +18,8 @@ final class DslJobDriver implements JobDriver {
     private final TopologyDriver driver;
 
     DslJobDriver(Topology topology, Map<String, Object> config) {
-        this.driver = new TopologyDriver(topology, config, 1);
+        this.driver =
+                new TopologyDriver(topology, config, 1, topology.plan().readsClock() ? Instant.now() : Instant.EPOCH);
     }
 
     @Override

@@ -45,7 +45,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
     }
 
     /** Does the same for a job in SQL, with the stored form of its plan. */
-    static PlannedJob of(Pipeline pipeline, String name, String plan) {
+    static PlannedJob of(Pipeline pipeline, String name, String plan, JobCode code) {
         Map<String, String> settings = new TreeMap<>(Map.of(SqlJob.PLAN, plan));
         Optional.ofNullable(pipeline.jobs().get(name))
                 .map(Pipeline.Job::sql)
@@ -60,10 +60,10 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         }
         return of(
                 pipeline,
-                JobConfig.of(pipeline, name, SqlJob.CLASS, List.of())
+                JobConfig.of(pipeline, name, SqlJob.CLASS, code.digests())
                         .withSettings(settings)
                         .withDefaults(ShortForm.defaultsOfJobs(pipeline)),
-                new JobCode(SqlJob.CLASS, List.of(), Map.of()));
+                code);
     }
 
     /** Returns the plan of a job in SQL. */

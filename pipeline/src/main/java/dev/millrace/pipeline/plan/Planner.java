@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Makes the plan of a declaration. Reads and compiles the code of jobs. Reaches no server, except for the columns that queries read. */
 public final class Planner {
@@ -57,7 +58,8 @@ public final class Planner {
         Map<String, PlannedJob> inJava = new LinkedHashMap<>();
         pipeline.jobs().forEach((name, job) -> {
             if (job.sql() == null && wanted.test(name)) {
-                inJava.put(name, PlannedJob.of(pipeline, name, code(pipeline, name)));
+                inJava.put(
+                        name, PlannedJob.of(pipeline, name, placed(pipeline, name, () -> JobCode.of(pipeline, name))));
             }
         });
         List<String> names = pipeline.jobs().keySet().stream().filter(wanted).toList();
@@ -68,14 +70,23 @@ public final class Planner {
         Map<String, PlannedJob> jobs = new LinkedHashMap<>();
         for (String name : names) {
             PlannedJob job = inJava.get(name);
-            jobs.put(name, job != null ? job : PlannedJob.of(pipeline, name, queries.plan(name)));
+            jobs.put(
+                    name,
+                    job != null
+                            ? job
+                            : PlannedJob.of(
+                                    pipeline,
+                                    name,
+                                    queries.plan(name),
+                                    queries.code(name).code()));
         }
         return jobs;
     }
 
-    private static JobCode code(Pipeline pipeline, String job) {
+    /** Gives the place of a job to the mistakes in its code. */
+    static <T> T placed(Pipeline pipeline, String job, Supplier<T> packing) {
         try {
-            return JobCode.of(pipeline, job);
+            return packing.get();
         } catch (PipelineException e) {
             // The errors of the compiler have places of their own.
             throw e.lines().size() > 1

@@ -9,6 +9,7 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.sql.ChecksQuery;
+import dev.millrace.pipeline.sql.JavaFunctions;
 import dev.millrace.pipeline.sql.QueryPlanners;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
@@ -19,8 +20,10 @@ import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.plan.UserFunction;
 import dev.millrace.sql.translate.QueryPlans;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +42,7 @@ final class SqlPlans {
     private final Pipeline pipeline;
     private final InputTables inputs;
     private final Map<String, String> plans = new LinkedHashMap<>();
+    private final Map<String, QueryCode> codes = new HashMap<>();
     private final List<Table> results = new ArrayList<>();
 
     /** The jobs whose planning waits for that of another. */
@@ -66,6 +70,10 @@ final class SqlPlans {
         return json;
     }
 
+    QueryCode code(String job) {
+        return codes.computeIfAbsent(job, name -> QueryCode.of(pipeline, name));
+    }
+
     private String plan(String name, Pipeline.Job job) {
         Sql sql = requireNonNull(job.sql());
         Place place = pipeline.isChecks(name)
@@ -80,7 +88,7 @@ final class SqlPlans {
         }
         StoredQuery stored = inputs.storedQuery(name).orElse(null);
         QueryPlan former = stored == null ? null : PlanJson.read(stored.json());
-        var catalog = new JobCatalog(job.config(), former == null ? List.of() : former.tables());
+        var catalog = new JobCatalog(code(name), job.config(), former == null ? List.of() : former.tables());
         try {
             List<Query> queries =
                     pipeline.isChecks(name) ? List.of(checks(catalog)) : queries(name, sql.text(), catalog);
@@ -90,6 +98,7 @@ final class SqlPlans {
             if (stored == null
                     || former == null
                     || inputs.recomputes()
+                    || !JavaFunctions.versionIn(json).equals(JavaFunctions.versionIn(stored.json()))
                     || pipeline.isChecks(name)
                     || stored.json().equals(json)) {
                 return json;
@@ -133,7 +142,7 @@ final class SqlPlans {
                 throw withFormerTypes;
             }
             try {
-                return QueryPlanners.get().plan(text, job, new JobCatalog(catalog.config, List.of()));
+                return QueryPlanners.get().plan(text, job, new JobCatalog(catalog.code, catalog.config, List.of()));
             } catch (SqlException withPresentTypes) {
                 throw withFormerTypes;
             }
@@ -175,13 +184,16 @@ final class SqlPlans {
     }
 
     private final class JobCatalog implements Catalog {
+        private final QueryCode code;
         private final Map<String, String> config;
         private final List<Table> before;
         private final Map<String, Table> described = new LinkedHashMap<>();
         private final Map<String, String> topics = inputs.topicsByName();
+
         private @Nullable Map<String, String> origins;
 
-        JobCatalog(Map<String, String> config, List<Table> before) {
+        JobCatalog(QueryCode code, Map<String, String> config, List<Table> before) {
+            this.code = code;
             this.config = config;
             this.before = before;
         }
@@ -200,6 +212,11 @@ final class SqlPlans {
                 origins = inputs.origins();
             }
             return origins.getOrDefault(name, name.substring(name.lastIndexOf('.') + 1));
+        }
+
+        @Override
+        public List<UserFunction> functions(String name) {
+            return code.functions().apply(name);
         }
 
         private Stream<String> laterJobs() {

@@ -20,7 +20,7 @@ import java.util.Set;
 public record InputChange(List<String> columns, boolean widens) {
 
     /**
-     * Compares two configs of a job's connector. Returns nothing if the query, its settings or the keys of its input differ.
+     * Compares two configs of a job's connector. Returns nothing if the query, its functions, its settings or the keys of its input differ.
      *
      * @param derived the topics of other queries, which change with those and are left out
      */
@@ -32,7 +32,10 @@ public record InputChange(List<String> columns, boolean widens) {
             // No target has the results of checks, so they may always be computed again.
             return Optional.of(new InputChange(List.of("the checks or their tables have changed"), true));
         }
-        if (stored == null || planned == null || !stored.text().equals(planned.text())) {
+        if (stored == null
+                || planned == null
+                || !stored.text().equals(planned.text())
+                || !JavaFunctions.versionIn(stored.json()).equals(JavaFunctions.versionIn(planned.json()))) {
             return Optional.empty();
         }
         QueryPlan former = PlanJson.read(stored.json());

@@ -23,7 +23,7 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the plan in its setting {@value #PLAN}. A plan is data, so the worker needs neither the planner nor a permission to run code. */
+/** Runs the plan in its setting {@value #PLAN}. A plan is data, so the worker needs no planner, and a permission to run code only for the user's functions. */
 public final class SqlJob implements Job {
     public static final String PLAN = "plan";
 
@@ -84,7 +84,8 @@ public final class SqlJob implements Job {
         Duration idle = idleMs.isEmpty() ? null : Duration.ofMillis(Long.parseLong(idleMs));
         var rows = new TopicRows(new TopicFormat(formatIn(config), config), SqlTypes::description);
         try {
-            return QueryTopology.of(PlanJson.read(plan), rows, idle).ofQuery(Digests.of(List.of(plan)));
+            var functions = new JavaFunctions(Thread.currentThread().getContextClassLoader());
+            return QueryTopology.of(PlanJson.read(plan), rows, idle, functions).ofQuery(Digests.of(List.of(plan)));
         } catch (SqlException e) {
             throw new PipelineException("job " + context.name() + ": " + e.getMessage(), e);
         }

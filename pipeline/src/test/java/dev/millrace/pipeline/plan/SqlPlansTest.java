@@ -13,6 +13,7 @@ import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.InputChange;
+import dev.millrace.pipeline.sql.JavaFunctions;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.rows.type.ValueType;
@@ -594,5 +595,21 @@ class SqlPlansTest {
                 }))
                 .hasMessageEndingWith(
                         "pipeline.yaml:4: sources.db: a query needs its columns, which can't be read: no connection");
+    }
+
+    @Test
+    void functions_travel_as_code_and_their_change_is_one_of_the_plan() throws IOException {
+        String job = "jobs: {q: {sql: 'SELECT twice(customer) FROM orders', functions: Scores.java}}";
+        String source = "public class Scores { public static long twice(long n) { return %s; } }";
+        Files.writeString(folder.resolve("Scores.java"), source.formatted("n"));
+        Map<String, String> before = plan(job).configs().get("shop-q");
+        Files.writeString(folder.resolve("Scores.java"), source.formatted("2 * n"));
+        Map<String, String> after = plan(job).configs().get("shop-q");
+
+        assertThat(after.get("job.code.files")).startsWith("Scores.java=");
+        assertThat(JavaFunctions.versionIn(after.get(SqlJob.PLAN_SETTING)))
+                .isNotEmpty()
+                .isNotEqualTo(JavaFunctions.versionIn(before.get(SqlJob.PLAN_SETTING)));
+        assertThat(InputChange.of(before, after, Set.of())).isEmpty();
     }
 }

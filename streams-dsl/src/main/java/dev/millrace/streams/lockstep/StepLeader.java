@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ public final class StepLeader {
     private final Set<String> tasks;
     private final Supplier<Map<TopicPartition, Long>> internalLookup;
     private final Predicate<Position> isOutdated;
+    private final LongSupplier wallClockMs;
     private final Map<TopicPartition, Long> internalEnds = new HashMap<>();
     private Set<Map.Entry<TopicPartition, Long>> announcedEnds = Set.of();
     private StepRound round;
@@ -59,13 +61,15 @@ public final class StepLeader {
             String term,
             Set<String> tasks,
             Supplier<Map<TopicPartition, Long>> internalLookup,
-            Predicate<Position> isOutdated) {
+            Predicate<Position> isOutdated,
+            LongSupplier wallClockMs) {
         this.positions = positions;
         this.topics = topics;
         this.tasks = tasks;
         this.internalLookup = internalLookup;
         this.isOutdated = isOutdated;
-        this.round = new StepRound(term, 0, Phase.ROLL_CALL, Map.of());
+        this.wallClockMs = wallClockMs;
+        this.round = new StepRound(term, 0, Phase.ROLL_CALL, Map.of(), 0);
     }
 
     StepRound round() {
@@ -137,7 +141,7 @@ public final class StepLeader {
         position = next;
         hops = 0;
         isAnnounced = false;
-        round = round.next(Phase.READ, endsToRead());
+        round = round.nextStep(endsToRead(), wallClockMs.getAsLong());
     }
 
     private Map<TopicPartition, Long> endsToRead() {

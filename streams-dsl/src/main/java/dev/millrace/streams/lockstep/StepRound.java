@@ -11,8 +11,9 @@ import org.apache.kafka.common.TopicPartition;
  * @param term identifies a time in which no task moves or is rebuilt. A thread can join it only at its roll call
  * @param number counts the rounds of the term
  * @param ends the offsets to read to, of stepped input and of the job's own topics
+ * @param timeMs the leader's wall clock when the step began, which is {@code now()} for all tasks; 0 before the first step
  */
-public record StepRound(String term, long number, Phase phase, Map<TopicPartition, Long> ends) {
+public record StepRound(String term, long number, Phase phase, Map<TopicPartition, Long> ends, long timeMs) {
     /** The work of a round. */
     public enum Phase {
         /** Process nothing, and report your tasks. */
@@ -26,16 +27,22 @@ public record StepRound(String term, long number, Phase phase, Map<TopicPartitio
     }
 
     StepRound next(Phase nextPhase, Map<TopicPartition, Long> nextEnds) {
-        return new StepRound(term, number + 1, nextPhase, nextEnds);
+        return new StepRound(term, number + 1, nextPhase, nextEnds, timeMs);
+    }
+
+    StepRound nextStep(Map<TopicPartition, Long> nextEnds, long wallClockMs) {
+        return new StepRound(term, number + 1, Phase.READ, nextEnds, wallClockMs);
     }
 
     String toText() {
-        return term + "\n" + number + "\n" + phase + "\n" + textOf(ends);
+        return term + "\n" + number + "\n" + phase + "\n" + textOf(ends) + "\n" + timeMs;
     }
 
     static StepRound parse(String text) {
         String[] lines = text.split("\n", -1);
-        return new StepRound(lines[0], Long.parseLong(lines[1]), Phase.valueOf(lines[2]), parseOffsets(lines[3]));
+        long timeMs = lines.length > 4 ? Long.parseLong(lines[4]) : 0; // An older leader sends none.
+        return new StepRound(
+                lines[0], Long.parseLong(lines[1]), Phase.valueOf(lines[2]), parseOffsets(lines[3]), timeMs);
     }
 
     static String textOf(Map<TopicPartition, Long> offsets) {

@@ -51,6 +51,9 @@ public interface OperatorContext {
 
     long wallClockMs();
 
+    /** Returns {@code now()} of a query. It changes only before a flush. */
+    long queryTimeMs();
+
     Stepping stepping();
 
     /** Returns the origin of the record that is being processed. */

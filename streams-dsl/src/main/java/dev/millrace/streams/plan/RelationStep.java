@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.Header;
@@ -215,6 +217,41 @@ public sealed interface RelationStep extends Step {
      */
     record Over(State state, int[] groups, Function<@Nullable Object[], byte[]> order, List<OverCall> calls)
             implements Stateful {}
+
+    /**
+     * Adds a column that depends on the time: the present value, or the result of a comparison with it.
+     *
+     * @param present computes that value from the milliseconds of {@code now()}
+     */
+    record Timed(
+            State state,
+            LongFunction<@Nullable Object> present,
+            @Nullable Comparison comparison) implements Stateful {}
+
+    /**
+     * Compares a value of each row with the present value.
+     *
+     * @param holds takes a number that is negative if the row's value is less, and positive if it is greater
+     * @param rises whether the present value never falls, so that a row below it needs no state
+     */
+    record Comparison(Function<@Nullable Object[], @Nullable Object> subject, IntPredicate holds, boolean rises) {}
+
+    /**
+     * Has the rows of its parent, and those that a {@link Feedback} brings back. A row ends in its level, which rises with each return.
+     *
+     * @param distinct whether rows that differ only in their level count once, with the lowest
+     */
+    record Recursion(State state, boolean distinct) implements Stateful {
+        public static final int LEVEL_MAX = 1000;
+
+        @Override
+        public boolean holdsResults() {
+            return true;
+        }
+    }
+
+    /** Passes the rows of its first parent to the second, a {@link Recursion} in the same task. */
+    record Feedback() implements RelationStep {}
 
     /** Adds the start and the end of its session to each row. If the state expires, the parent only adds rows, and each is sent when its session has ended. */
     record Sessions(State state, int[] groups, int time, long gapMs) implements Stateful {

@@ -163,6 +163,11 @@ public record TopologyPlan(
         return hasStep(step -> step instanceof RelationStep.Read);
     }
 
+    /** Returns whether it is that of a query with {@code now()}. */
+    public boolean readsClock() {
+        return hasStep(step -> step instanceof RelationStep.Timed);
+    }
+
     private boolean hasStep(Predicate<Step> isWanted) {
         return nodes().anyMatch(node -> isWanted.test(node.step()));
     }

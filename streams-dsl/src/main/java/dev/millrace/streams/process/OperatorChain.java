@@ -10,9 +10,11 @@ import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.process.progress.CommittedNumbers;
+import dev.millrace.streams.process.progress.QueryClock;
 import dev.millrace.streams.process.progress.TaskWatermarks;
 import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
@@ -53,6 +55,9 @@ public final class OperatorChain implements TaskGraph {
         this.context = new TaskContext(task, blueprint);
         this.topics = blueprint.topics();
         this.numbers = new CommittedNumbers(task.committed().values(), CommittedNumbers.Overflow.of(topics.plan()));
+        if (sub.nodes().stream().anyMatch(node -> node.step() instanceof RelationStep.Timed)) {
+            context.queryClock = new QueryClock(numbers, context.wallClockMs());
+        }
         for (PlanNode node : sub.nodes()) {
             var setup = new NodeSetup(node, context, blueprint, task.tables(), numbers, nodes);
             Operator operator = setup.build();
@@ -243,6 +248,9 @@ public final class OperatorChain implements TaskGraph {
     /** Sends all that a commit must include, and leaves expired state to a later flush. */
     public boolean flushWithoutExpiry(BooleanSupplier timeIsUp) {
         long nowMs = context.wallClockMs();
+        if (context.queryClock != null) {
+            context.queryClock.beforeFlush(context.stepping, nowMs, lastRecordMs);
+        }
         BooleanSupplier limit = releaseLimit(timeIsUp);
         for (Map.Entry<PlanNode, NodeSetup> node : nodes.entrySet()) {
             watermarks.advance(node.getKey(), nowMs, limit);
@@ -270,6 +278,18 @@ public final class OperatorChain implements TaskGraph {
     @Override
     public void setStepping(Stepping stepping) {
         context.stepping = stepping;
+    }
+
+    @Override
+    public void setStepTime(long timeMs) {
+        if (context.queryClock != null) {
+            context.queryClock.onStep(timeMs, context.wallClockMs());
+        }
+    }
+
+    @Override
+    public boolean awaitsStepTime() {
+        return context.queryClock != null && context.queryClock.awaitsStep(context.wallClockMs());
     }
 
     @Override

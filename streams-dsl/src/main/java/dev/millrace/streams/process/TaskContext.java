@@ -10,7 +10,9 @@ import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.WatermarkPlan;
+import dev.millrace.streams.process.progress.QueryClock;
 import java.time.InstantSource;
+import java.util.Objects;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -46,6 +48,10 @@ final class TaskContext implements OperatorContext {
 
     boolean commitRequested;
     Stepping stepping = Stepping.NONE;
+
+    /** Null unless an operator reads it. */
+    @Nullable
+    QueryClock queryClock;
 
     TaskContext(TaskSetup task, TaskBlueprint blueprint) {
         this.taskId = task.id();
@@ -107,6 +113,11 @@ final class TaskContext implements OperatorContext {
         headers = origin.headers();
         recordMs = origin.timestampMs();
         sourceTimeMs = origin.sourceTimeMs();
+    }
+
+    @Override
+    public long queryTimeMs() {
+        return Objects.requireNonNull(queryClock).nowMs();
     }
 
     @Override

@@ -117,6 +117,14 @@ public interface TaskGraph extends AutoCloseable {
 
     default void setStepping(Stepping stepping) {}
 
+    /** Sets the time at which the present step began. */
+    default void setStepTime(long timeMs) {}
+
+    /** Returns whether results depend on the time, and are due for a step even without input. */
+    default boolean awaitsStepTime() {
+        return false;
+    }
+
     /** Returns whether operators have work left for a flush at a position. */
     default boolean awaitsPosition() {
         return changesAwaitingPosition() > 0;

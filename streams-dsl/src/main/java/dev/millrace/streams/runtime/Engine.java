@@ -54,6 +54,7 @@ public final class Engine {
     private final Map<Integer, Throwable> retried = new ConcurrentHashMap<>();
     private final Set<String> internalTopics = new HashSet<>();
     final Clock clock;
+    final long startWallClockMs = System.currentTimeMillis();
     final BooleanSupplier paused;
 
     final InputPlan inputPlan;

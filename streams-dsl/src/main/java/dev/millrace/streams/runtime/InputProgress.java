@@ -4,8 +4,10 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.progress.Backfills;
 import dev.millrace.streams.process.progress.OffsetMetadata;
+import dev.millrace.streams.process.progress.QueryClock;
 import dev.millrace.streams.process.progress.WatermarkTracker;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,7 +34,7 @@ public final class InputProgress {
      * <p>Offsets are requested before the ends. So the results of all input below the committed offsets are below the ends
      * of the repartition topics; if those ends are committed as well, no record is on its way between sub-topologies.
      *
-     * <p>The rows that an added operator has yet to receive count as input, and so do results that wait for a watermark or a position. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
+     * <p>The rows that an added operator has yet to receive count as input, and so do results that wait for a watermark or a position, or whose {@code now()} lies before this start. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
      *
      * @throws org.apache.kafka.common.errors.ApiException if the brokers don't answer
      */
@@ -42,10 +44,13 @@ public final class InputProgress {
         var global = new HashSet<>(engine.topics.globalTopics());
         global.removeIf(engine::hasPositions); // Those move with the steps, and an instance without tasks takes none.
         Map<TopicPartition, OffsetAndMetadata> committed = committed();
+        List<OffsetAndMetadata> ofInput = committed.entrySet().stream()
+                .filter(offset -> topics.contains(offset.getKey().topic()))
+                .map(Map.Entry::getValue)
+                .toList();
         return !awaitsBackfill(committed)
-                && committed.entrySet().stream()
-                        .noneMatch(offset -> topics.contains(offset.getKey().topic())
-                                && OffsetMetadata.awaitsPosition(offset.getValue()))
+                && ofInput.stream().noneMatch(OffsetMetadata::awaitsPosition)
+                && !QueryClock.isBehind(ofInput, engine.startWallClockMs)
                 && offsets.hasReached(topics, GroupOffsets.offsetsOf(committed))
                 && offsets.hasReached(global, engine.globalOffsets)
                 && hasReleasedResults(committed);

@@ -197,6 +197,7 @@ final class StepDriver {
             tasks.limit(tasks.limits(), inputs().atEndOfStep());
         } else {
             state = State.BEGINNING;
+            tasks.runningTasks().forEach(task -> task.graph().setStepTime(next.timeMs()));
             InputLimits limits = next.phase() == Phase.ROLL_CALL ? InputLimits.CLOSED : inputs().limitsOf(next);
             tasks.limit(isIn(Phase.READ) ? requireNonNull(gate).addTo(limits) : limits, Stepping.UNDER_WAY);
         }
@@ -278,6 +279,7 @@ final class StepDriver {
         boolean hasCommitted = commitsSeen != committer.commits();
         commitsSeen = committer.commits();
         return (hasAllTasks() && inputs().hasPlainTopics() && committer.untilDueMs() == 0)
+                || tasks.any(TaskGraph::awaitsStepTime)
                 || (hasCommitted
                         && (tasks.any(TaskGraph::awaitsPosition)
                                 || !written(session).equals(reported)));

@@ -157,7 +157,8 @@ final class StepInputs {
                     id,
                     names(partitions.stream().map(engine::taskOf)),
                     this::internalEnds,
-                    host.isOutdated());
+                    host.isOutdated(),
+                    System::currentTimeMillis);
         }
         positions.sync();
         return new StepMember(positions, id, names(tasks.runningTasks().stream().map(StreamTask::id)), leader);

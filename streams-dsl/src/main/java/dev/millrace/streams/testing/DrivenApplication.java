@@ -196,7 +196,8 @@ final class DrivenApplication {
             var committed = new HashMap<TopicPartition, OffsetAndMetadata>();
             var ends = new HashMap<TopicPartition, Long>();
             tasks.forEach(task -> task.describe(committed, ends));
-            if (committed.equals(before)) {
+            if (committed.equals(before)
+                    && tasks().noneMatch(task -> task.graph().hasDeferredWork())) {
                 return; // The last round has moved no offset and no mark.
             }
             before = committed;

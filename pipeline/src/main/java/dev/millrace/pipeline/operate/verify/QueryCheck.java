@@ -7,15 +7,18 @@ import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
+import dev.millrace.pipeline.code.JobClassLoader;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.DeployedPipeline;
+import dev.millrace.pipeline.sql.JavaFunctions;
 import dev.millrace.pipeline.sql.QueryTasks;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.topic.TopicRows;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.disk.MemoryBudget;
@@ -26,6 +29,7 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.state.table.TableStorage;
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +58,7 @@ final class QueryCheck {
     private final RunningWorker worker;
     private final DeployedPart job;
     private final QueryPlan plan;
+    private final List<String> code;
 
     QueryCheck(ConnectWorker connect, DeployedPart job) {
         JobConfig config = JobConfig.of(job.config());
@@ -61,6 +66,7 @@ final class QueryCheck {
         this.format = SqlJob.rowsOn(connect, config.config());
         this.findings = new Findings(job);
         this.job = job;
+        this.code = config.code();
         this.plan = PlanJson.read(config.settings().getOrDefault(SqlJob.PLAN, ""));
     }
 
@@ -89,6 +95,8 @@ final class QueryCheck {
         if (plan.graceMs() != null
                 || alone.nodes().stream().anyMatch(node -> node instanceof Join join && join.lookup())) {
             return skip(view, "it depends on the order in which its events have arrived");
+        } else if (alone.nodes().stream().anyMatch(Timed.class::isInstance)) {
+            return skip(view, "it changes with now()");
         } else if (pipeline.all().stream().anyMatch(part -> !part.equals(job) && part.writes(result))) {
             return skip(view, "another part writes its topic too");
         }
@@ -144,7 +152,11 @@ final class QueryCheck {
         List<AutoCloseable> opened = new ArrayList<>(List.of(state.use(folder, "")));
         memory.addThreads(1);
         try {
-            var topology = QueryTopology.of(new QueryPlan(plan.views(), null, 1), format);
+            URLClassLoader classes =
+                    JobClassLoader.of(code.isEmpty() ? List.of() : worker.code().resolve(code));
+            opened.add(classes);
+            var topology =
+                    QueryTopology.of(new QueryPlan(plan.views(), null, 1), format, null, new JavaFunctions(classes));
             var inputs = Set.copyOf(worker.cluster().partitions(topology.sourceTopics()::contains));
             Supplier<TableStorage> storages = () -> {
                 var storage = directory.open("store", new TaskId(0, opened.size()));

@@ -40,7 +40,7 @@ final class FailingRows {
     /** @param report repeats the failure of a row, and applies the policy */
     FailingRows(RowStore store, int part, OperatorContext context, Consumer<@Nullable Object[]> report) {
         this.store = store;
-        this.prefix = store.key(RowStore.NO_DEADLINE, part, new Object[0], new int[0]);
+        this.prefix = store.key(part);
         this.context = context;
         this.report = report;
     }

@@ -52,7 +52,7 @@ final class OverOperator extends StatefulOperator {
     OverOperator(OperatorSetup setup, RelationStep.Over step) {
         super(setup, step);
         this.step = step;
-        this.backlogKey = store.key(RowStore.NO_DEADLINE, BACKLOG, NO_COLUMNS, new int[0]);
+        this.backlogKey = store.key(BACKLOG);
         this.deferred = setup.committedLong(step.state().store(), CommittedLong.DEFERRED_TAG, 0);
     }
 

@@ -38,6 +38,12 @@ public final class RelationOperators {
             return new TopOperator(setup, top);
         } else if (step instanceof RelationStep.Over over) {
             return new OverOperator(setup, over);
+        } else if (step instanceof RelationStep.Timed timed) {
+            return new TimedOperator(setup, timed);
+        } else if (step instanceof RelationStep.Recursion recursion) {
+            return new RecursionOperator(setup, recursion);
+        } else if (step instanceof RelationStep.Feedback) {
+            return ((RecursionOperator) setup.parent(1)).feedback(setup);
         } else if (step instanceof RelationStep.Sessions sessions) {
             return sessions.expires()
                     ? new FinalSessionOperator(setup, sessions)

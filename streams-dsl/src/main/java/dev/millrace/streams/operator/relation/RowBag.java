@@ -83,12 +83,16 @@ final class RowBag extends StoreEntry {
     }
 
     boolean contains(Member row) {
+        return copiesOf(row) > 0;
+    }
+
+    long copiesOf(Member row) {
         for (Member member : inline) {
             if (Arrays.equals(member.id, row.id)) {
-                return true;
+                return member.copies;
             }
         }
-        return !isInline() && entryOf(row).copies > 0;
+        return isInline() ? 0 : entryOf(row).copies;
     }
 
     private long add(Member row, long weight, int factor) {

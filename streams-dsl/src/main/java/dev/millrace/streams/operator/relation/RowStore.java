@@ -75,6 +75,11 @@ final class RowStore implements RestorableStore, TableOwner {
         return keys.finish();
     }
 
+    /** Returns the key of a part that has only one. */
+    byte[] key(int part) {
+        return key(NO_DEADLINE, part, new Object[0], new int[0]);
+    }
+
     /** Returns the entry of a key, also if it has no value. */
     <E extends StoreEntry> E entry(byte[] key, Function<byte @Nullable [], E> reader) {
         return entry(key, table::get, reader);

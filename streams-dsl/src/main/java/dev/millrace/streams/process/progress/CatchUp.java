@@ -82,7 +82,7 @@ public final class CatchUp {
     }
 
     /** Returns whether the task has yet to send some results of the records before its offsets. */
-    private static boolean hasDeferredWork(@Nullable OffsetAndMetadata committed) {
+    static boolean hasDeferredWork(@Nullable OffsetAndMetadata committed) {
         return OffsetMetadata.numbers(committed).entrySet().stream()
                 .anyMatch(number -> number.getKey().indexOf(CommittedLong.DEFERRED_TAG) >= 0 && number.getValue() > 0);
     }

@@ -123,9 +123,10 @@ public final class CommittedNumbers {
         return content.numbers().getOrDefault(name, content.numbers().getOrDefault(String.valueOf(tag), -1L));
     }
 
-    /** The watermarks of inputs keep their names, since a task gets a new input when a topic grows. */
+    /** The watermarks of inputs keep their names, since a task gets a new input when a topic grows. So does the clock, which not each task has. */
     private static boolean mayBePacked(String name) {
-        return name.charAt(name.length() - 1) != TaskWatermarks.INPUT_TAG;
+        char tag = name.charAt(name.length() - 1);
+        return tag != TaskWatermarks.INPUT_TAG && tag != QueryClock.TAG;
     }
 
     public EventClock openClock(String changelog, long graceMs, TimePolicy policy) {
@@ -160,6 +161,9 @@ public final class CommittedNumbers {
             values.keySet().removeIf(CommittedNumbers::mayBePacked);
             packed.keySet().removeAll(values.keySet());
             packedBytes = PackedNumbers.pack(packed);
+            if (hasPositive(CommittedLong.DEFERRED_TAG)) {
+                values.put(String.valueOf(CommittedLong.DEFERRED_TAG), 1L); // Its readers know the tag, but no names.
+            }
         }
         while (overflow != Overflow.PACK && values.size() > NUMBERS_MAX) {
             combineLargestGroup(values);

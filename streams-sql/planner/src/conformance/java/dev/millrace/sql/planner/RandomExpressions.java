@@ -20,7 +20,7 @@ record RandomExpressions(Random random, RandomQueries queries) {
         FLOAT("0::float8; 1.5::float8; NULL::float8", "({F} + {F}); ({F} - {I}); ({I})::float8; abs({F})"),
         TEXT("'a'::text; 'b'::text; ''::text; NULL::text", """
                 ({T} || {T}); upper({T}); left({T}, 1); concat({T}, {I}); ({I})::text; replace({T}, 'a', 'b'); array_to_string({A}, '')"""),
-        DATE("date '2024-02-29'; NULL::date", "({D} + 1); date_trunc('month', {D})::date"),
+        DATE("date '2024-02-29'; NULL::date", "({D} + 1); date_trunc('month', {D})::date; now()::date"),
         ARRAY("ARRAY[1, 2]; '{}'::int[]; NULL::int[]", "ARRAY[({I})::int, 2]; ({A} || {A}); array_remove({A}, 1)"),
         BOOLEAN("true; false; NULL::bool", """
                 ({B} AND {B}); ({B} OR {B}); ({B} OR {B}); (NOT {B}); ({B} IS NOT TRUE); ({I} BETWEEN {I} AND {I}); ({I} IN (1, 2, {I}));
@@ -66,7 +66,13 @@ record RandomExpressions(Random random, RandomQueries queries) {
                     ? subqueryTest(operand, outer, levels - 1)
                     : queries.single(type, outer, levels - 1);
         }
-        if (type == Type.BOOLEAN && !oneIn(3)) {
+        if (type == Type.BOOLEAN && oneIn(10)) {
+            return "(%s %s date_trunc('hour', now()) - interval '%s')"
+                    .formatted(
+                            operand.apply(Type.DATE),
+                            pick(COMPARISONS),
+                            pick(List.of("0 days", "1 day", "1 month -29 days")));
+        } else if (type == Type.BOOLEAN && !oneIn(3)) {
             Type compared = scope.isEmpty() ? anyType() : pick(scope).type;
             return "(" + operand.apply(compared)
                     + switch (random.nextInt(8)) {
@@ -142,6 +148,17 @@ record RandomExpressions(Random random, RandomQueries queries) {
                             .formatted(distinct, argument, queries.direction(), filter),
                     Type.ARRAY,
                     false);
+        } else if (kind == 0 && column.type == Type.INTEGER) {
+            String form = pick(List.of(
+                    "jsonb_agg(jsonb_build_object('n', %1$s) ORDER BY %1$s)",
+                    "json_agg(%1$s ORDER BY %1$s DESC)", "jsonb_object_agg(concat('k', %1$s), %1$s)"));
+            return new Value("(" + form.formatted(argument) + filter + ")::text", Type.TEXT, false);
+        } else if (kind == 1 && column.type == Type.INTEGER) {
+            String form = pick(List.of(
+                    "stddev((%1$s)::float8)",
+                    "var_pop((%1$s)::float8)", "corr(%1$s, abs(%1$s - 1))", "covar_samp(%1$s, abs(%1$s - 1))"));
+            return new Value(
+                    "round((" + form.formatted(argument) + filter + ")::numeric + 1e-9, 4)", Type.NUMERIC, false);
         } else if (kind < 2) {
             return new Value(kind == 0 ? "count(*)" + filter : call.apply("count"), Type.INTEGER, false);
         } else if (kind < 4 && (exact || column.type == Type.FLOAT)) {

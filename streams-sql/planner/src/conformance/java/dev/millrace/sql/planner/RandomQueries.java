@@ -50,6 +50,13 @@ final class RandomQueries {
                             write.pick(List.of("UNION", "UNION", "INTERSECT", "EXCEPT")),
                             write.oneIn(2) ? " ALL" : "",
                             query(types, outer, levels - 1));
+        } else if (levels > 0 && write.oneIn(6)) {
+            var with = new Named("w" + aliases++, List.of(INTEGER, INTEGER));
+            String definition = recursion(with.name);
+            named.add(with);
+            String body = select(types, outer, levels);
+            named.remove(with);
+            return "WITH RECURSIVE %s (c0, c1) AS (%s) %s".formatted(with.name, definition, body);
         } else if (levels > 0 && write.oneIn(5)) {
             var with = new Named("w" + aliases++, someTypes());
             String definition = query(with.types, List.of(), levels - 1);
@@ -61,6 +68,26 @@ final class RandomQueries {
         String limit = " ORDER BY %s LIMIT %d OFFSET %d"
                 .formatted(list(types.size(), at -> (at + 1) + direction()), 1 + random.nextInt(4), random.nextInt(2));
         return select(types, outer, levels) + (write.oneIn(8) ? limit : "");
+    }
+
+    /** Returns the nodes that some nodes reach over edges with cycles, each with its start or with the length of its way. */
+    String recursion(String name) {
+        Item first = table(write.pick(List.of("keyed", "paired")));
+        Item edges = table(write.pick(List.of("keyed", "paired", "keyless", "events")));
+        boolean all = write.oneIn(2);
+        return "SELECT id::bigint, %s FROM %s WHERE %s UNION %s SELECT %s big, %s FROM %s %s JOIN %s ON id = c0 WHERE %s AND %s"
+                .formatted(
+                        all ? "0" : "id",
+                        first.sql,
+                        write.oneIn(2) ? "true" : write.of(BOOLEAN, first.values, 1, 0),
+                        all ? "ALL" : "",
+                        write.oneIn(4) ? "DISTINCT" : "",
+                        all ? "c1 + 1" : "c1",
+                        name,
+                        write.oneIn(4) ? "LEFT" : "",
+                        edges.sql,
+                        all ? "c1 < 2" : "true",
+                        write.oneIn(2) ? "true" : write.of(BOOLEAN, edges.values, 1, 0));
     }
 
     /** Returns a subquery with at most one row. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.millrace.sql.expression.TextForms;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.plan.Table;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -40,6 +43,9 @@ class RandomQueriesTest {
     static void start(@TempDir Path folder) throws Exception {
         postgres = new Postgres(folder);
         postgres.peer.execute(RandomTables.creation());
+        postgres.peer.execute(
+                "CREATE FUNCTION public.now() RETURNS timestamptz STABLE LANGUAGE sql AS $$ SELECT current_setting('test.now')::timestamptz $$;"
+                        + "SET search_path = public, pg_catalog; SET timezone = 'UTC'");
     }
 
     @AfterAll
@@ -75,6 +81,15 @@ class RandomQueriesTest {
                 .mapToObj(at -> "CREATE VIEW v" + at + " AS " + queries.framedTable() + ";\n")
                 .collect(joining());
         check(views, 1 + random.nextInt(2), 80, random, "seed " + seed);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void so_do_recursions(int seed) throws SQLException {
+        var random = new Random(new SplittableRandom(seed).nextLong());
+        String view = "CREATE VIEW v AS WITH RECURSIVE r (c0, c1) AS (" + new RandomQueries(random).recursion("r")
+                + ") TABLE r;\n";
+        check(view, 1 + random.nextInt(3), FEW_ROWS, random, "seed " + seed);
     }
 
     static Stream<String> forms() throws IOException {
@@ -113,7 +128,14 @@ class RandomQueriesTest {
 
     private static void compare(QueryPlan plan, RandomTables tables, Random random) throws SQLException {
         try (var query = new QueryDriver(plan, Map.of(), 1 + random.nextInt(2))) {
+            Instant now = Instant.EPOCH;
             for (int commit = 0; commit < COMMITS; commit++) {
+                Instant later = commit == 0
+                        ? Instant.parse("2024-02-27T00:00:00Z")
+                        : now.plus(Duration.ofHours(12L * random.nextInt(4)));
+                query.driver.advanceWallClockTime(Duration.between(now, later));
+                now = later;
+                postgres.peer.execute("SET test.now = '" + now + "'");
                 for (int changes = commit == 1 ? 5 * tables.rowsMax : random.nextInt(12); changes > 0; changes--) {
                     tables.change(query);
                     switch (random.nextInt(40)) {
@@ -123,6 +145,9 @@ class RandomQueriesTest {
                     }
                 }
                 query.commit();
+                if (plan.nodes().stream().anyMatch(Recursion.class::isInstance)) {
+                    query.endInput(); // A loop with an aggregate takes a commit for each level.
+                }
                 postgres.peer.execute(tables.asSql());
                 for (QueryPlan.View view : plan.views()) {
                     assertEqual(view.result(), query.rows(view.result().name()));

@@ -21,6 +21,7 @@ class CalcitePlannerTest {
             .with("shop.customers", "id int, country text", true, "id")
             .with("order_lines", "order_id int, item text, count int", true)
             .with("tickets", "id int, level foreign enum, host foreign inet, details json", true, "id")
+            .with("staff", "id int, boss int, name text", true, "id")
             .with("clicks", "page text, ts timestamptz", false);
 
     @Test
@@ -40,6 +41,8 @@ class CalcitePlannerTest {
                         List.of("id"),
                         List.of("id"),
                         List.of("id"),
+                        List.of("page"),
+                        List.of(),
                         List.of("window_start", "page"));
     }
 

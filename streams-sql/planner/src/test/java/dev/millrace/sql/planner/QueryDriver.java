@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner;
 
+import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.topic.RowFormat;
@@ -66,7 +67,7 @@ public final class QueryDriver implements AutoCloseable {
     }
 
     public QueryDriver(QueryPlan plan, Map<String, ?> config, int inputPartitions, Duration idle) {
-        driver = new TopologyDriver(QueryTopology.of(plan, STORED, idle), config, inputPartitions);
+        driver = new TopologyDriver(QueryTopology.of(plan, STORED, idle, Environment.NONE), config, inputPartitions);
         driver.commitWhenTold();
         plan.tables()
                 .forEach(table -> inputs.put(

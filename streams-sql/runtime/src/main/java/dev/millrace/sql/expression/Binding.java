@@ -9,6 +9,7 @@ import dev.millrace.streams.record.UnfitValueException;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,16 +41,18 @@ final class Binding {
     private final boolean isGeneric;
     private final boolean isTrial;
 
-    /** A trial looks only at the arguments that are literals, and refuses wrong ones. */
-    Binding(Call call, Signature signature, boolean isTrial) {
+    /** @param environment null for a trial, which looks only at the arguments that are literals, and refuses wrong ones. */
+    Binding(Call call, Signature signature, @Nullable Environment environment) {
         this.call = call;
-        this.isTrial = isTrial;
+        this.isTrial = environment == null;
         this.isGeneric = Signature.isGeneric(signature.result());
         List<Expression> arguments = signature.withDefaults(call.arguments());
         this.operands = new Evaluator[arguments.size()];
         for (int at = 0; at < operands.length; at++) {
             Expression argument = arguments.get(at);
-            Evaluator operand = isTrial && argument instanceof Call ? row -> null : Evaluators.of(argument);
+            Evaluator operand = isTrial && argument instanceof Call
+                    ? row -> null
+                    : Evaluators.of(argument, Objects.requireNonNullElse(environment, Environment.NONE));
             operands[at] =
                     Signature.isGeneric(signature.parameter(at)) ? operand : Operands.opening(operand, argument.type());
         }

@@ -4,6 +4,7 @@ import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Expression.Reference;
+import dev.millrace.sql.plan.UserFunction;
 import dev.millrace.streams.record.UnfitValueException;
 import java.util.Arrays;
 import java.util.List;
@@ -27,8 +28,18 @@ public final class Evaluators {
     private Evaluators() {}
 
     public static Evaluator of(Expression expression) {
+        return of(expression, Environment.NONE);
+    }
+
+    public static Evaluator of(Expression expression, Environment environment) {
         if (expression instanceof Call call) {
-            return Overloads.evaluator(call);
+            return isExternal(call)
+                    ? environment.evaluator(
+                            call,
+                            call.arguments().stream()
+                                    .map(argument -> of(argument, environment))
+                                    .toList())
+                    : Overloads.evaluator(call, environment);
         }
         if (expression instanceof Literal literal) {
             return new Constant(TextInput.valueOf(literal));
@@ -39,7 +50,7 @@ public final class Evaluators {
 
     /** Returns false only if no row can make the expression fail. */
     public static boolean mayFail(Expression expression) {
-        if (!(expression instanceof Call call)) {
+        if (!(expression instanceof Call call) || Now.isPresent(call)) {
             return false;
         }
         if (isConstant(call)) {
@@ -56,9 +67,13 @@ public final class Evaluators {
         return !isSafe || arguments.stream().anyMatch(Evaluators::mayFail);
     }
 
+    private static boolean isExternal(Call call) {
+        return call.equals(Now.CALL) || UserFunction.isId(call.function());
+    }
+
     static boolean isConstant(Expression expression) {
         return expression instanceof Call call
-                ? call.arguments().stream().allMatch(Evaluators::isConstant)
+                ? !isExternal(call) && call.arguments().stream().allMatch(Evaluators::isConstant)
                 : expression instanceof Literal;
     }
 

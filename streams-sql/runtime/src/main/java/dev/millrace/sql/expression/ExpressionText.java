@@ -8,6 +8,7 @@ import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.plan.UserFunction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +56,7 @@ public final class ExpressionText {
     }
 
     private static String call(Call call, List<Column> columns) {
-        String name = call.function();
+        String name = UserFunction.nameOf(call.function());
         int precedence = precedence(call);
         boolean isSuffix = name.equals("cast") || name.equals("field") || name.equals("item");
         List<String> parts = new ArrayList<>();
@@ -97,7 +98,7 @@ public final class ExpressionText {
     }
 
     private static int precedence(Call call) {
-        String name = call.function();
+        String name = UserFunction.nameOf(call.function());
         return switch (name) {
             case "or" -> 1;
             case "and" -> 2;

@@ -7,14 +7,19 @@ import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.plan.UserFunction;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +30,8 @@ public final class Functions {
     /** The call that takes a value and the name of an unknown type. It returns the value if that is of an enum, whose name no table tells. */
     public static final String AS_ENUM = "as enum";
 
-    private static final Set<String> CHANGING =
-            Set.of(("now current_timestamp current_date current_time localtime localtimestamp clock_timestamp "
-                            + "statement_timestamp transaction_timestamp timeofday random rand gen_random_uuid nextval "
-                            + "current_user session_user")
+    private static final Set<String> CHANGING = Set.of(
+            "current_time clock_timestamp timeofday random rand gen_random_uuid nextval current_user session_user"
                     .split(" "));
     private static final Set<String> SETS =
             Set.of(("json_array_elements jsonb_array_elements json_array_elements_text jsonb_array_elements_text "
@@ -40,6 +43,7 @@ public final class Functions {
     /** Returns the names that are words, including those that {@link #call} refuses with a reason. */
     public static Set<String> names() {
         Set<String> names = new TreeSet<>(CHANGING);
+        names.addAll(Now.TYPES.keySet());
         Family.names().filter(name -> name.matches("\\w+")).forEach(names::add);
         return names;
     }
@@ -58,7 +62,14 @@ public final class Functions {
         if (CHANGING.contains(name)) {
             throw new SqlException(
                     name
-                            + " changes while the rows stay the same, so no result could stay equal to the query: use a column or a constant");
+                            + " changes while the rows stay the same, so no result could stay equal to the query: use a column, a constant or now()");
+        }
+        String typeOfNow = Now.TYPES.get(name);
+        if (typeOfNow != null) {
+            if (!arguments.isEmpty()) {
+                throw new SqlException(name + " takes no arguments: round it with date_trunc");
+            }
+            return cast(Now.CALL, type(typeOfNow));
         }
         if (SETS.contains(name)) {
             throw new SqlException(name + " returns several rows: call it in FROM");
@@ -71,6 +82,10 @@ public final class Functions {
             case "=", "<>", "<", "<=", ">", ">=", "is distinct from", "is not distinct from" ->
                 resolve(name, compared(arguments));
             case "is null", "is not null" -> nullTest(name, arguments.get(0));
+            case "age" ->
+                resolve(
+                        name,
+                        arguments.size() == 1 ? List.of(cast(Now.CALL, type("date")), arguments.get(0)) : arguments);
             case "nullif" -> nullIf(arguments);
             case "in" -> in(arguments.get(0), arguments.subList(1, arguments.size()));
             case "case" -> caseOf(arguments);
@@ -80,6 +95,32 @@ public final class Functions {
                         : resolve(name, arguments);
             default -> resolve(name, arguments);
         };
+    }
+
+    /** Returns a call of the best overload of a user's function. */
+    public static Expression call(List<UserFunction> overloads, List<Expression> arguments) {
+        ToLongFunction<UserFunction> cost = overload -> Signature.of(overload).cost(arguments, false);
+        UserFunction best = Collections.min(overloads, Comparator.comparingLong(cost));
+        if (cost.applyAsLong(best) >= Signature.UNFIT) {
+            throw SqlException.ofTypes(UserFunction.nameOf(best.id()) + " does not take "
+                    + listOf(arguments.stream().map(Expression::type)) + ": give it "
+                    + overloads.stream()
+                            .map(each -> listOf(each.parameters().stream()))
+                            .collect(Collectors.joining(" or ")));
+        }
+        List<Expression> converted = IntStream.range(0, arguments.size())
+                .mapToObj(at -> cast(arguments.get(at), best.parameters().get(at)))
+                .toList();
+        return cast(new Call(best.id(), converted, best.result()), unlimited(best.result()));
+    }
+
+    private static String listOf(Stream<SqlType> types) {
+        return types.map(type -> Types.name(unlimited(type))).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    /** Returns a type with its default digits: any for a decimal, and microseconds for a time. */
+    public static SqlType unlimited(SqlType type) {
+        return Types.unlimited(type);
     }
 
     /** Returns a struct of values with distinct names. */

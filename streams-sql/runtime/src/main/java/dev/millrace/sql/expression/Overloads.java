@@ -37,17 +37,17 @@ final class Overloads {
         Call converted = choice.signature().call(name, arguments);
         Call call = new Call(name, converted.arguments(), overloads.typing.apply(converted));
         // A trial refuses wrong patterns, units and types before any row flows.
-        new Binding(call, choice.signature(), true).bind(choice.body());
+        new Binding(call, choice.signature(), null).bind(choice.body());
         return call;
     }
 
     /** Takes only an overload with exactly the call's types, so that new overloads don't change a stored call. */
-    static Evaluator evaluator(Call call) {
+    static Evaluator evaluator(Call call, Environment environment) {
         List<Expression> typed = call.arguments().stream()
                 .<Expression>map(argument -> new Reference(0, argument.type()))
                 .toList();
         Choice choice = new Overloads(call.function(), typed, 1).choose();
-        return new Binding(call, choice.signature(), false).bind(choice.body());
+        return new Binding(call, choice.signature(), environment).bind(choice.body());
     }
 
     private Choice choose() {

@@ -6,6 +6,7 @@ import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.plan.UserFunction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,18 @@ record Signature(List<String> parameters, List<String> defaults, boolean repeats
             }
         }
         return all;
+    }
+
+    static Signature of(UserFunction function) {
+        List<String> parameters = function.parameters().stream()
+                .map(type -> switch (type.kind()) {
+                    case ARRAY -> "T[]";
+                    case INT16 -> "int";
+                    case FLOAT32 -> "float8";
+                    default -> Types.names(type.kind()).get(0);
+                })
+                .toList();
+        return new Signature(parameters, List.of(), false, "any");
     }
 
     static boolean isGeneric(String type) {

@@ -2,10 +2,10 @@ package dev.millrace.sql.plan;
 
 import java.util.List;
 
-/** The tables that a query may read. */
+/** The tables that a query may read, and the functions of its user. */
 public interface Catalog {
 
-    /** Returns their names, with dots between the parts. A query may leave out leading parts if the rest is unique. */
+    /** Returns the names of the tables, with dots between the parts. A query may leave out leading parts if the rest is unique. */
     List<String> names();
 
     /** Returns the name that one of them has in its database, as {@code schema.table}. Without a schema, a query may write any. */
@@ -19,4 +19,13 @@ public interface Catalog {
      * @throws SqlException if its columns are not known
      */
     Table table(String name);
+
+    /**
+     * Returns the overloads of a user's function; none for any other name.
+     *
+     * @throws SqlException if SQL can't call it
+     */
+    default List<UserFunction> functions(String name) {
+        return List.of();
+    }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A value that depends on one row and on nothing else. */
+/** A value that depends on one row and on nothing else, except for {@code now()} in a {@link Timed}. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 @JsonSubTypes({
     @JsonSubTypes.Type(Expression.Reference.class),

@@ -20,17 +20,21 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(Aggregate.class),
     @JsonSubTypes.Type(Rank.class),
     @JsonSubTypes.Type(Over.class),
+    @JsonSubTypes.Type(Timed.class),
+    @JsonSubTypes.Type(Recursion.class),
+    @JsonSubTypes.Type(Recursion.Levels.class),
     @JsonSubTypes.Type(Window.class),
     @JsonSubTypes.Type(Session.class)
 })
-public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Unary, Join {
+public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Unary, Join, Recursion {
 
     List<Column> columns();
 
     List<Node> inputs();
 
     /** A node with one input. Unless it says otherwise, it has the input's columns, and adds its own behind them. */
-    sealed interface Unary extends Node permits Filter, Project, Unnest, Aggregate, Rank, Over, Window, Session {
+    sealed interface Unary extends Node
+            permits Filter, Project, Unnest, Aggregate, Rank, Over, Window, Session, Timed, Recursion.Levels {
 
         Node input();
 

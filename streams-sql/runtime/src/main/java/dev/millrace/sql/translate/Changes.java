@@ -5,7 +5,9 @@ import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
+import dev.millrace.sql.plan.Timed;
 
 /** Derives how the rows of a node change. */
 record Changes(EventTimes times) {
@@ -25,6 +27,8 @@ record Changes(EventTimes times) {
         }
         return node instanceof Rank
                 || node instanceof Over
+                || node instanceof Timed
+                || node instanceof Recursion.Levels
                 || node.inputs().stream().anyMatch(this::retracts);
     }
 

@@ -4,6 +4,7 @@ import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Window;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ record ColumnOrigin(Node node, int column, String sides, boolean grouped) {
                     : new ColumnOrigin(join.right(), column - width, sides + "R", grouped);
         }
         return node instanceof Node.Unary unary
+                        && !(node instanceof Recursion.Levels)
                         && column < unary.input().columns().size()
                 ? new ColumnOrigin(unary.input(), column, sides, grouped)
                 : null;

@@ -11,6 +11,7 @@ import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.plan.Window;
 import dev.millrace.streams.plan.JoinInput;
 import dev.millrace.streams.plan.RelationStep;
@@ -178,7 +179,7 @@ final class EventTimes {
             return lagOfOwnColumnMs(node, column);
         }
         Long lagMs = lagMs(passed.node(), passed.column());
-        if (lagMs == null || node instanceof Session || node instanceof Over) {
+        if (lagMs == null || node instanceof Session || node instanceof Over || node instanceof Timed) {
             return null;
         } else if (node instanceof Join join) {
             return lagBehindJoinMs(join, passed, lagMs);

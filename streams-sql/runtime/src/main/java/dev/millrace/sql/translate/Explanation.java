@@ -2,14 +2,17 @@ package dev.millrace.sql.translate;
 
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Frame;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.plan.Timed;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -81,6 +84,14 @@ public final class Explanation {
             return hasValues
                     ? keeps("each distinct value", node)
                     : aggregate.groups().isEmpty() ? "keeps one row" : keeps("a row for each group", node);
+        } else if (node instanceof Timed timed) {
+            return new TimedTranslator(timed).forgets()
+                    ? "keeps each row until its time has passed"
+                    : keeps("all rows", node)
+                            + (timed.compares() ? "" : "; can be expensive: each new value reaches all rows");
+        } else if (node instanceof Recursion.Levels levels) {
+            return (levels.distinct() ? "keeps all rows; " : "")
+                    + "can be expensive: a change reaches all rows that follow from it";
         } else if (node instanceof Over over) {
             return keeps("all rows", node) + costOf(over);
         } else if (node instanceof Rank rank) {
@@ -124,9 +135,23 @@ public final class Explanation {
         if (node instanceof Node.Scan scan) {
             return !scan.table().changing();
         }
+        if (node instanceof Node.Filter filter && keepsRecentRows(filter.condition(), filter.input())) {
+            return false;
+        }
         boolean isLimited =
                 (node instanceof Aggregate aggregate && aggregate.groups().isEmpty())
                         || (node instanceof Rank rank && rank.groups().isEmpty());
         return !isLimited && node.inputs().stream().anyMatch(Explanation::grows);
+    }
+
+    private static boolean keepsRecentRows(Expression condition, Node input) {
+        if (condition instanceof Expression.Reference column) {
+            return ColumnOrigin.of(input, column.column()).node() instanceof Timed timed
+                    && new TimedTranslator(timed).forgets()
+                    && !((Expression.Call) timed.value()).function().contains("<");
+        }
+        return condition instanceof Expression.Call call
+                && call.function().equals("and")
+                && call.arguments().stream().anyMatch(part -> keepsRecentRows(part, input));
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.sql.translate;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.streams.plan.JoinInput;
 import dev.millrace.streams.plan.JoinInput.Alone;
 import dev.millrace.streams.plan.RelationStep;
@@ -23,7 +24,7 @@ final class JoinTranslator {
         JoinInput left = input(join, true, translation.times);
         JoinInput right = input(join, false, translation.times);
         Predicate<@Nullable Object[]> condition =
-                join.condition() == null ? null : RowTranslator.condition(join.condition());
+                join.condition() == null ? null : RowTranslator.condition(join.condition(), translation);
         Placed leftRows = translation.placeBy(
                 translation.rowsOf(join.left()),
                 join.keys().stream().map(Join.Key::left).toList());
@@ -63,6 +64,7 @@ final class JoinTranslator {
                         keys, IntStream.range(0, aggregate.groups().size()).toArray())
                 && times.deadline(aggregate.input(), aggregate.groups()) == null
                 && !countsPartners
+                && !Recursion.encloses(join)
                 && !dependsOn(side(join, !isLeft), aggregate);
     }
 

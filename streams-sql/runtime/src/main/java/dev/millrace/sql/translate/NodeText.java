@@ -7,7 +7,9 @@ import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
+import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.plan.Window;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +46,13 @@ final class NodeText {
                     + list(values.rows(), row -> "(" + list(row, value -> ExpressionText.of(value, List.of())) + ")");
         } else if (node instanceof Join join) {
             return ofJoin(join);
+        } else if (node instanceof Recursion recursion) {
+            return (recursion.levels().distinct() ? "UNION" : "UNION ALL") + " of the levels of "
+                    + recursion.levels().name();
+        } else if (node instanceof Recursion.Levels levels) {
+            return "WITH RECURSIVE " + levels.name();
+        } else if (node instanceof Timed timed) {
+            return "at present: " + timed.name();
         }
         return node instanceof Node.Unary unary ? ofUnary(unary, unary.input().columns()) : "UNION ALL";
     }

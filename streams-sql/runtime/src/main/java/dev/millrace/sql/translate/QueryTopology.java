@@ -1,17 +1,23 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
+import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.plan.Window;
 import dev.millrace.sql.topic.RowFormat;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
+import dev.millrace.streams.plan.RelationStep;
+import dev.millrace.streams.stage.Relation;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the topology of a plan. It needs exactly-once. */
@@ -20,15 +26,15 @@ public final class QueryTopology {
     private QueryTopology() {}
 
     public static Topology of(QueryPlan plan, RowFormat format) {
-        return of(plan, format, null);
+        return of(plan, format, null, Environment.NONE);
     }
 
     /** @param idle the pause of the input after which the wall clock closes windows; null for never. It has no effect on the form of the state */
-    public static Topology of(QueryPlan plan, RowFormat format, @Nullable Duration idle) {
+    public static Topology of(QueryPlan plan, RowFormat format, @Nullable Duration idle, Environment functions) {
         var builder = idle == null ? new StreamsBuilder() : new StreamsBuilder().closeWindowsWhenIdle(idle);
-        var translation = new Translation(plan);
+        var translation = new Translation(plan, functions);
         var scans = new ScanTranslator(translation, builder, format);
-        plan.nodes().forEach(node -> translation.add(node, translate(node, scans, translation)));
+        plan.nodes().forEach(node -> translation.add(node, () -> translate(node, scans, translation)));
         plan.views().forEach(view -> ResultTranslator.translate(view, format, translation));
         return builder.build();
     }
@@ -54,6 +60,21 @@ public final class QueryTopology {
             return GroupTranslator.translate(rank, translation);
         } else if (node instanceof Over over) {
             return new OverTranslator(over).translate(translation);
+        } else if (node instanceof Timed timed) {
+            return new TimedTranslator(timed).translate(translation);
+        } else if (node instanceof Recursion.Levels levels) {
+            return translation
+                    .placeBy(translation.rowsOf(levels.input()), List.of())
+                    .then(
+                            NodeText.name(levels),
+                            new RelationStep.Recursion(translation.state("recursion"), levels.distinct()));
+        } else if (node instanceof Recursion recursion) {
+            Placed levels = translation.rowsOf(recursion.levels());
+            Relation.of(
+                    NodeText.name(recursion),
+                    new RelationStep.Feedback(),
+                    List.of(translation.rowsOf(recursion.next()).rows(), levels.rows()));
+            return levels;
         } else if (node instanceof Window window) {
             return WindowTranslator.translate(window, translation);
         }

@@ -1,7 +1,6 @@
 package dev.millrace.sql.translate;
 
 import dev.millrace.sql.expression.Evaluator;
-import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.streams.plan.RelationStep;
@@ -23,7 +22,7 @@ final class RowTranslator {
     private RowTranslator() {}
 
     static Placed translate(Node.Filter filter, Translation translation) {
-        Predicate<@Nullable Object[]> condition = condition(filter.condition());
+        Predicate<@Nullable Object[]> condition = condition(filter.condition(), translation);
         return compute(filter, canFail(List.of(filter.condition())), translation, (row, results) -> {
             if (condition.test(row)) {
                 results.accept(row);
@@ -32,7 +31,8 @@ final class RowTranslator {
     }
 
     static Placed translate(Node.Project project, Translation translation) {
-        Placed rows = compute(project, canFail(project.values()), translation, projection(project.values()));
+        Placed rows =
+                compute(project, canFail(project.values()), translation, projection(project.values(), translation));
         List<Integer> read = project.values().stream()
                 .map(value -> value instanceof Expression.Reference column ? column.column() : -1)
                 .toList();
@@ -44,7 +44,7 @@ final class RowTranslator {
     }
 
     static Placed translate(Node.Unnest unnest, Translation translation) {
-        Evaluator array = Evaluators.of(unnest.array());
+        Evaluator array = translation.evaluator(unnest.array());
         return compute(unnest, canFail(List.of(unnest.array())), translation, (row, results) -> {
             List<?> elements = array.evaluate(row) instanceof List<?> list ? list : List.of();
             long position = 0;
@@ -79,13 +79,13 @@ final class RowTranslator {
         return translation.rowsOf(node.input()).then(NodeText.name(node), step);
     }
 
-    static Predicate<@Nullable Object[]> condition(Expression condition) {
-        Evaluator evaluator = Evaluators.of(condition);
+    static Predicate<@Nullable Object[]> condition(Expression condition, Translation translation) {
+        Evaluator evaluator = translation.evaluator(condition);
         return row -> evaluator.evaluate(row) instanceof Boolean holds && holds;
     }
 
-    static RelationStep.RowMapper projection(List<Expression> values) {
-        Evaluator[] evaluators = values.stream().map(Evaluators::of).toArray(Evaluator[]::new);
+    static RelationStep.RowMapper projection(List<Expression> values, Translation translation) {
+        Evaluator[] evaluators = values.stream().map(translation::evaluator).toArray(Evaluator[]::new);
         return (row, results) -> {
             @Nullable Object[] result = new Object[evaluators.length];
             for (int column = 0; column < result.length; column++) {

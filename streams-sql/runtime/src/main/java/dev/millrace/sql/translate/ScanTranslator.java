@@ -3,7 +3,6 @@ package dev.millrace.sql.translate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Evaluator;
-import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
@@ -106,7 +105,7 @@ final class ScanTranslator {
                     ? (record, reachedMs) -> Math.max(0, record.timestamp())
                     : (record, reachedMs) -> 0;
         }
-        Evaluator evaluator = Evaluators.of(time);
+        Evaluator evaluator = translation.evaluator(time);
         return (record, reachedMs) -> Math.max(0, timeMs(evaluator, record, reachedMs));
     }
 
@@ -150,8 +149,9 @@ final class ScanTranslator {
     Placed translate(Node.Values values) {
         Placed nothing = new Placed(byTable.values().iterator().next(), null)
                 .then("no rows", new RelationStep.Compute((row, results) -> {}));
-        List<RelationStep.RowMapper> rows =
-                values.rows().stream().map(RowTranslator::projection).toList();
+        List<RelationStep.RowMapper> rows = values.rows().stream()
+                .map(row -> RowTranslator.projection(row, translation))
+                .toList();
         List<@Nullable Object[]> numbers = IntStream.range(0, rows.size())
                 .mapToObj(number -> new Object[] {number})
                 .toList();

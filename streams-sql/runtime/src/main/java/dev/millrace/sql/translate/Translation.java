@@ -2,13 +2,19 @@ package dev.millrace.sql.translate;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.sql.expression.Environment;
+import dev.millrace.sql.expression.Evaluator;
+import dev.millrace.sql.expression.Evaluators;
+import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.stage.Relation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A topology while it is built. Stores and topics are numbered in the order of the plan's nodes. */
@@ -17,18 +23,29 @@ final class Translation {
     final QueryPlan plan;
     final EventTimes times;
     final Changes changes;
+    final Environment functions;
 
     private final Map<Node, Placed> built = new HashMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
 
-    Translation(QueryPlan plan) {
+    /** Whether the present node is in the loop of a recursion, which no topic may cut. */
+    private boolean inLoop;
+
+    Translation(QueryPlan plan, Environment functions) {
+        this.functions = functions;
         this.plan = plan;
         this.times = new EventTimes(plan);
         this.changes = new Changes(times);
     }
 
-    void add(Node node, Placed rows) {
-        built.put(node, rows);
+    void add(Node node, Supplier<Placed> rows) {
+        inLoop = Recursion.encloses(node);
+        built.put(node, inLoop ? rows.get().by(List.of()) : rows.get());
+        inLoop = false;
+    }
+
+    Evaluator evaluator(Expression value) {
+        return Evaluators.of(value, functions);
     }
 
     Placed rowsOf(Node node) {
@@ -50,12 +67,12 @@ final class Translation {
 
     /** Returns a relation whose rows are in one task if they are equal in some columns. */
     Placed placeBy(Placed relation, List<Integer> columns) {
-        return moves(relation, columns) ? exchange(relation, columns, false) : relation;
+        return moves(relation, columns) ? exchange(relation, inLoop ? List.of() : columns, false) : relation;
     }
 
     /** Returns whether {@link #placeBy} needs a topic. */
     boolean moves(Placed relation, List<Integer> columns) {
-        return plan.partitions() > 1 && !columns.equals(relation.by());
+        return plan.partitions() > 1 && !(inLoop ? List.<Integer>of() : columns).equals(relation.by());
     }
 
     Placed placeByAll(Placed relation, Node node) {

@@ -6,6 +6,7 @@ import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Window;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,14 @@ final class UniqueKeys {
                     IntStream.range(0, aggregate.groups().size()).boxed().toList());
         } else if (node instanceof Join join) {
             return ofJoin(join);
+        } else if (node instanceof Recursion recursion) {
+            return derive(recursion.levels());
+        } else if (node instanceof Recursion.Levels levels) {
+            return levels.distinct()
+                    ? Stream.of(IntStream.range(0, levels.columns().size() - 1)
+                            .boxed()
+                            .toList())
+                    : Stream.of();
         }
         return node instanceof Node.Unary unary ? ofUnary(unary, of(unary.input()).stream()) : Stream.of();
     }

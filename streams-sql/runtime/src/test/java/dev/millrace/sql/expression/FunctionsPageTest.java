@@ -51,9 +51,12 @@ class FunctionsPageTest {
     void the_list_of_functions_is_up_to_date() throws IOException {
         String table = header("for", "operators and functions")
                 + Stream.of(Family.values()).map(FunctionsPageTest::rowOf).collect(joining())
+                + row(
+                        "[the present](queries.md#recent-rows)",
+                        spelled(Now.TYPES.keySet().stream().sorted()))
                 + row("rows, in `FROM`", spelled(Functions.setNames().stream().sorted()));
         Stream<String> changing = Functions.names().stream()
-                .filter(name -> Family.names().noneMatch(name::equals))
+                .filter(name -> Family.names().noneMatch(name::equals) && !Now.TYPES.containsKey(name))
                 .sorted();
 
         GeneratedPage.assertBlockUpToDate(

@@ -51,7 +51,7 @@ class FunctionsTest {
         assertRefused(() -> call("=", column("text"), 1), "the types text and integer don't match: cast one of them");
         assertRefused(() -> call("+", 1, "one"), "'one' is no whole number: write a value of type integer");
         assertRefused(() -> cast(column("date"), "int"), "date can't be cast to integer: convert it with a function");
-        assertRefused(() -> call("now"), "now changes while the rows stay the same");
+        assertRefused(() -> call("clock_timestamp"), "clock_timestamp changes while the rows stay the same");
         assertRefused(() -> call("generate_series", 1, 2), "generate_series returns several rows: call it in FROM");
     }
 

@@ -20,6 +20,7 @@ import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.plan.UserFunction;
 import dev.millrace.sql.planner.algebra.Equality;
 import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Measure;
@@ -175,6 +176,7 @@ final class Block {
         } else if (name.parts().size() == 1
                 && name.last().matches("current_(date|time|timestamp)|localtime(stamp)?")
                 && scope.find("", name.last()) == null) {
+            columnNames.put(name, name.last());
             return call(name.last());
         }
         Field field = scope.resolve(name.parts());
@@ -197,6 +199,10 @@ final class Block {
                     isEmptyArray ? new Literal("{}", SqlType.of(ValueType.STRING)) : bind(term.operand(0)), type);
         } else if (term.is("field") && term.operands().size() == 2) {
             return Scope.member(bind(term.operand(0)), term.operand(1).text()).value();
+        }
+        List<UserFunction> overloads = queries.catalog.functions(term.function());
+        if (!overloads.isEmpty()) {
+            return Functions.call(overloads, map(term.operands(), this::bind));
         }
         Unsupported.refuse(term.function());
         List<Expression> operands = map(term.operands(), this::bind);

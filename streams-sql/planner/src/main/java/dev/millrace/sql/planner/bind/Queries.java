@@ -49,7 +49,13 @@ public final class Queries {
     /** Whether outer joins add a column that tells a missing row from a row of nulls. */
     boolean marksRows;
 
-    private final Catalog catalog;
+    final Catalog catalog;
+
+    /** The name of the statement that is being bound. */
+    private String bound = "";
+
+    private int recursions;
+
     private final Map<String, Table> tables = new HashMap<>();
     private final Map<String, Node> views = new LinkedHashMap<>();
     private final Map<String, SqlException> refused = new HashMap<>();
@@ -64,7 +70,7 @@ public final class Queries {
         if (views.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new SqlException("two views are named '" + name + "': rename one");
         }
-        Rows rows = bind(statement).as(name, statement.columns());
+        Rows rows = bind(statement, name).as(name, statement.columns());
         Node root = new Nodes(variables).of(rows.relation(), rows.values(), Names.distinct(rows.names()));
         views.put(name, root);
         return new Query(name, statement.line(), root);
@@ -77,7 +83,7 @@ public final class Queries {
             return new OrderedQuery(view, view.root().columns().size(), List.of());
         }
         shown = statement.query();
-        Rows rows = bind(statement);
+        Rows rows = bind(statement, "query");
         int width = rows.fields().size();
         List<Rank.Order> order = new ArrayList<>();
         shownOrder.forEach(by -> order.add(new Rank.Order(width + order.size(), by.descending(), by.nullsFirst())));
@@ -99,7 +105,9 @@ public final class Queries {
     }
 
     /** Marks hinder the optimizer, so only a statement that needs them gets them. */
-    private Rows bind(Statement statement) {
+    private Rows bind(Statement statement, String name) {
+        String reader = bound;
+        bound = name;
         boolean ofReader = marksRows;
         marksRows = false;
         try {
@@ -109,6 +117,7 @@ public final class Queries {
             return bind(statement.query(), Scope.EMPTY);
         } finally {
             marksRows = ofReader;
+            bound = reader;
         }
     }
 
@@ -149,14 +158,13 @@ public final class Queries {
         for (SqlNode node : with.withList) {
             SqlWithItem item = (SqlWithItem) node;
             String name = item.name.getSimple();
-            if (item.recursive.booleanValue()) {
-                throw new SqlException(
-                        "WITH RECURSIVE is not supported: write a join for each level", Terms.lineOf(item), null);
-            } else if (!defined.add(name)) {
+            if (!defined.add(name)) {
                 throw new SqlException("WITH has '" + name + "' twice: rename one", Terms.lineOf(item), null);
             }
-            Rows rows =
-                    bind(item.query, scope).as(name, item.columnList == null ? List.of() : namesOf(item.columnList));
+            List<String> columns = item.columnList == null ? List.of() : namesOf(item.columnList);
+            Rows rows = item.recursive.booleanValue()
+                    ? new RecursiveQuery(this, scope, name, columns).bind(item.query)
+                    : bind(item.query, scope).as(name, columns);
             scope = scope.with(name, () -> {
                 if (!used.add(name)) {
                     variables.share(rows.relation());
@@ -165,6 +173,11 @@ public final class Queries {
             });
         }
         return scope;
+    }
+
+    /** The id has the statement's name, since plans of several texts may be joined. */
+    String newRecursionId() {
+        return bound + " " + ++recursions;
     }
 
     Rows table(String written, Scope scope) {

@@ -9,6 +9,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.expression.Now;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -78,7 +79,8 @@ record SetOperations(Queries queries, Scope scope) {
         List<Rows> rows = alike(map(Terms.all(call.getOperandList()), this::row), "VALUES");
         if (!rows.stream()
                 .allMatch(row -> row.relation().equals(Source.ONE_ROW)
-                        && references(row.values()).isEmpty())) {
+                        && references(row.values()).isEmpty()
+                        && row.values().stream().noneMatch(Now::isReadBy))) {
             return union(rows);
         }
         List<Column> columns = map(

@@ -11,6 +11,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.without;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.sql.expression.Evaluators;
+import dev.millrace.sql.expression.Now;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.Join;
@@ -29,7 +30,10 @@ final class FilterPushdown {
 
     /** Returns the relation, filtered by conditions that can't fail. */
     static Relation push(Relation relation, List<Expression> conditions) {
-        if (relation instanceof Filtered filtered) {
+        List<Expression> timed = only(conditions, Now::isReadBy);
+        if (!timed.isEmpty() && relation.contains(FilterPushdown::wantsEvents)) {
+            return push(relation, without(conditions, timed)).filter(timed);
+        } else if (relation instanceof Filtered filtered) {
             List<Expression> all = concat(filtered.expressions(), conditions);
             if (filtered.input() instanceof Joined join && join.isPlainInner()) {
                 return JoinOrder.of(join, all);
@@ -53,6 +57,11 @@ final class FilterPushdown {
             return new United(inputs, union.columns(), union.outputs());
         }
         return relation.filter(conditions);
+    }
+
+    /** A condition on the time takes rows back, which a lookup or a window with a grace period can't follow. */
+    private static boolean wantsEvents(Relation relation) {
+        return relation instanceof Relation.Windowed || (relation instanceof Joined join && join.lookup());
     }
 
     private static Relation pushIntoJoin(Joined join, List<Expression> conditions) {

@@ -95,7 +95,7 @@ public record Nodes(Variables variables) {
             return new PlacedValues(
                     atLeast(extended.input(), values).project(values, map(needed, variables::nameOf)), needed);
         } else if (relation instanceof Unnested unnested) {
-            PlacedValues input = atLeast(unnested.input(), below);
+            PlacedValues input = TimedValues.addTo(atLeast(unnested.input(), below), unnested.expressions());
             Node node = new Node.Unnest(
                     input.node(), input.resolve(unnested.expressions().get(0)), unnested.outer());
             return new PlacedValues(node, concat(input.values(), unnested.added()));
@@ -217,8 +217,13 @@ public record Nodes(Variables variables) {
                 key -> new Equality(
                         key.condition(), guarded(key.left(), rest, ofLeft), guarded(key.right(), rest, ofRight)));
         Set<Reference> kept = references(concat(needed, rest));
-        PlacedValues left = exactly(join.left(), concat(only(kept, ofLeft::contains), map(keys, Equality::left)));
-        PlacedValues right = exactly(join.right(), concat(only(kept, ofRight::contains), map(keys, Equality::right)));
+        List<Expression> timed = TimedValues.in(rest, List.of(ofLeft, ofRight));
+        List<Expression> timedOfLeft = only(timed, part -> within(part, ofLeft));
+        PlacedValues left = TimedValues.addTo(
+                exactly(join.left(), concat(only(kept, ofLeft::contains), map(keys, Equality::left))), timedOfLeft);
+        PlacedValues right = TimedValues.addTo(
+                exactly(join.right(), concat(only(kept, ofRight::contains), map(keys, Equality::right))),
+                without(timed, timedOfLeft));
         List<Expression> both = concat(left.values(), right.values());
         Node node = new Join(
                 left.node(),
@@ -231,7 +236,8 @@ public record Nodes(Variables variables) {
                 rest.isEmpty() ? null : PlacedValues.resolve(and(rest), both),
                 join.lookup() ? null : TimeBound.intervalOf(rest, left.values(), right.values()),
                 join.lookup());
-        return new PlacedValues(node, both.subList(0, node.columns().size()));
+        // An outer join may set a value of the time to null, so no later node may take it from here.
+        return new PlacedValues(node, both.subList(0, node.columns().size())).withoutTime();
     }
 
     /** Computes a key that can fail only for the rows that pass the conditions on their own side. */

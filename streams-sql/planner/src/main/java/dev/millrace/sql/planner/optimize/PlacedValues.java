@@ -2,10 +2,13 @@ package dev.millrace.sql.planner.optimize;
 
 import static dev.millrace.sql.planner.algebra.Expressions.and;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
-import static dev.millrace.sql.planner.algebra.Expressions.references;
+import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.replace;
+import static dev.millrace.sql.planner.algebra.Expressions.without;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
+import dev.millrace.sql.expression.Evaluators;
+import dev.millrace.sql.expression.Now;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
@@ -34,27 +37,42 @@ record PlacedValues(Node node, List<? extends Expression> values) {
     }
 
     static Expression resolve(Expression value, List<? extends Expression> columns) {
-        List<Reference> used = List.copyOf(references(List.of(value)));
-        return replace(
-                value,
-                zip(
-                        used,
-                        map(
-                                used,
-                                variable -> new Reference(
-                                        Objects.checkIndex(columns.indexOf(variable), columns.size()),
-                                        variable.type()))));
+        if (value instanceof Reference) {
+            return new Reference(Objects.checkIndex(columns.indexOf(value), columns.size()), value.type());
+        } else if (Now.isReadBy(value) && columns.contains(value)) {
+            return TimedValues.read(value, new Reference(columns.indexOf(value), value.type()), columns);
+        }
+        return value instanceof Expression.Call call
+                ? new Expression.Call(
+                        call.function(), map(call.arguments(), part -> resolve(part, columns)), call.type())
+                : value;
+    }
+
+    /** Hides the columns that depend on the time. */
+    PlacedValues withoutTime() {
+        return new PlacedValues(
+                node, map(values, value -> Now.isReadBy(value) ? new Reference(-1, value.type()) : value));
     }
 
     PlacedValues filter(List<Expression> conditions) {
-        return conditions.isEmpty() ? this : new PlacedValues(new Node.Filter(node, resolve(and(conditions))), values);
+        if (conditions.isEmpty()) {
+            return this;
+        }
+        // A node for the time stores its rows, so safe conditions go before it.
+        List<Expression> early = conditions.stream().anyMatch(Now::isReadBy)
+                ? only(conditions, part -> !Now.isReadBy(part) && !Evaluators.mayFail(part))
+                : List.of();
+        PlacedValues input = TimedValues.addTo(filter(early), conditions);
+        return new PlacedValues(
+                new Node.Filter(input.node, input.resolve(and(without(conditions, early)))), input.values);
     }
 
     /** Returns a node with exactly these columns. Two projections become one, unless that repeats a computation. */
     Node project(List<? extends Expression> wanted, List<String> names) {
-        Node input = node;
-        List<Expression> computed = map(wanted, this::resolve);
-        if (node instanceof Node.Project below
+        PlacedValues timed = TimedValues.addTo(this, wanted);
+        Node input = timed.node;
+        List<Expression> computed = map(wanted, timed::resolve);
+        if (input instanceof Node.Project below
                 && (computed.stream().allMatch(Reference.class::isInstance)
                         || below.values().stream().allMatch(Reference.class::isInstance))) {
             Map<Expression, Expression> definitions = zip(columnsOf(below), below.values());

@@ -1,0 +1,98 @@
+package dev.millrace.sql.expression;
+
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Expression.Call;
+import dev.millrace.sql.plan.SqlType;
+import dev.millrace.streams.record.UnfitValueException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Builds and classifies the expressions of the present time. */
+public final class Now {
+
+    static final Call CALL = new Call("now", List.of(), SqlType.of(ValueType.TIMESTAMP));
+
+    /** The functions that are {@code now()} with a cast, and their types. */
+    static final Map<String, String> TYPES = Map.of(
+            "now",
+            "timestamptz",
+            "current_timestamp",
+            "timestamptz",
+            "transaction_timestamp",
+            "timestamptz",
+            "statement_timestamp",
+            "timestamptz",
+            "localtimestamp",
+            "timestamp",
+            "current_date",
+            "date",
+            "localtime",
+            "time");
+
+    private static final Set<ValueType> POINTS = Set.of(ValueType.DATE, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
+    private static final long SAMPLE_MINUTE_MS = 1_700_000_040_000L;
+
+    private Now() {}
+
+    public static boolean isReadBy(Expression value) {
+        return value instanceof Call call
+                && (call.equals(CALL) || call.arguments().stream().anyMatch(Now::isReadBy));
+    }
+
+    /** Returns whether a value depends on the time, and on no column. */
+    public static boolean isPresent(Expression value) {
+        return !readsColumn(value) && isReadBy(value);
+    }
+
+    private static boolean readsColumn(Expression value) {
+        return value instanceof Call call
+                ? call.arguments().stream().anyMatch(Now::readsColumn)
+                : value instanceof Expression.Reference;
+    }
+
+    /** Returns a {@linkplain #isPresent present value} as a function of the time's milliseconds. */
+    public static LongFunction<@Nullable Object> function(Expression present, Environment environment) {
+        Evaluator evaluator = Evaluators.of(
+                present,
+                (call, arguments) -> call.equals(CALL) ? row -> row[0] : environment.evaluator(call, arguments));
+        return timeMs -> evaluator.evaluate(new Object[] {Instant.ofEpochMilli(timeMs)});
+    }
+
+    /** Returns whether a present value stays the same within a minute. One sample tells, since the answer decides only on a cost. */
+    public static boolean changesRarely(Expression present) {
+        LongFunction<@Nullable Object> value = function(present, Environment.NONE);
+        try {
+            return Objects.deepEquals(value.apply(SAMPLE_MINUTE_MS + 1_000), value.apply(SAMPLE_MINUTE_MS + 28_500));
+        } catch (UnfitValueException onlyTheJobCanComputeIt) {
+            return ((Call) present).arguments().stream().filter(Now::isReadBy).allMatch(Now::changesRarely);
+        }
+    }
+
+    /**
+     * Returns true only if a present value never falls. A local time does so in autumn, and the time a month ago on the 31st. Jobs keep fewer rows for
+     * such a value, so the answer must not change.
+     */
+    public static boolean rises(Expression present) {
+        if (!(present instanceof Call call) || !POINTS.contains(call.type().kind())) {
+            return false;
+        }
+        List<Expression> arguments = call.arguments();
+        return switch (call.function()) {
+            case "now" -> true;
+            case "cast", "date" -> rises(arguments.get(0));
+            case "date_trunc" -> arguments.size() == 2 && !isReadBy(arguments.get(0)) && rises(arguments.get(1));
+            case "+", "-" ->
+                rises(arguments.get(0))
+                        && !isReadBy(arguments.get(1))
+                        && (arguments.get(0).type().kind() == ValueType.DATE
+                                || arguments.get(1).type().kind() != ValueType.INTERVAL);
+            default -> false;
+        };
+    }
+}
