@@ -145,8 +145,14 @@ final class Browser implements AutoCloseable {
     /** Replaces the text of the field with this label in one step, as a paste does. {@link #press} types single keys. */
     void fill(String label, String text) {
         retry(() -> {
-            String select = "const [field] = arguments; field.focus(); field.select(); return field.matches(':focus')";
-            assertThat(script(select, named("input, textarea", label)))
+            String select = """
+                    const [field] = arguments;
+                    field.focus();
+                    if (field.isContentEditable) getSelection().selectAllChildren(field);
+                    else field.select();
+                    return field.matches(':focus');
+                    """;
+            assertThat(script(select, named("input, textarea, [contenteditable]", label)))
                     .as("'%s' has the focus", label)
                     .isEqualTo(true);
         });

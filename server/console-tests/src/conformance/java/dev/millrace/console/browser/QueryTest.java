@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 class QueryTest extends BrowserCase {
 
@@ -17,8 +18,14 @@ class QueryTest extends BrowserCase {
         browser.open("#/query");
         browser.fill("Find a table", "query-sales");
         browser.click("query-sales");
-        browser.until(() -> assertThat(browser.script("return document.querySelector('textarea').value"))
-                .isEqualTo("SELECT * FROM \"query-sales\""));
+        browser.until(() -> assertThat(browser.text(".cm-line")).isEqualTo("SELECT * FROM \"query-sales\""));
+
+        browser.press(" WHERE 1/amo");
+        browser.awaitTextIn(".cm-tooltip-autocomplete", "amount");
+        browser.press(Keys.ESCAPE, "unt > 0 ORDER BY");
+        browser.click("Columns of query-sales");
+        browser.click("country");
+        browser.awaitTextIn(".cm-line", "WHERE 1/amount > 0 ORDER BY country");
 
         run("SELECT country,\nsum(amuont) FROM \"query-sales\" GROUP BY 1");
         browser.awaitTextIn("[role=alert]", "Line 2", "did you mean 'amount'?", "sum(amuont)");

@@ -19,6 +19,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,13 @@ public final class RecordsResource {
     public Records.Found search(
             @Context Caller caller, @QueryParam("topic") @Nullable String topic, @Nullable Search search) {
         return records().search(Identity.of(caller, context), open(topic), Parameters.required("search", search));
+    }
+
+    @GET
+    @Path("columns")
+    @Needs(HttpRole.LOOK)
+    public List<Records.ShownColumn> columns(@Context Caller caller, @QueryParam("topic") @Nullable String topic) {
+        return records().columns(Identity.of(caller, context), open(topic));
     }
 
     @GET

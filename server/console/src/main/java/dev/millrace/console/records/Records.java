@@ -7,6 +7,7 @@ import dev.millrace.console.identity.Identity;
 import dev.millrace.operations.records.Sender;
 import dev.millrace.operations.records.format.Codecs;
 import dev.millrace.operations.records.format.Draft;
+import dev.millrace.operations.records.format.Format;
 import dev.millrace.operations.records.format.RecordDecoder;
 import dev.millrace.operations.records.format.RecordLines;
 import dev.millrace.operations.records.format.ShownRecord;
@@ -16,10 +17,14 @@ import dev.millrace.operations.records.read.RecordFilter;
 import dev.millrace.operations.records.read.Scan;
 import dev.millrace.operations.records.read.ScanConsumer;
 import dev.millrace.operations.records.read.Start;
+import dev.millrace.pipeline.sql.SqlTypes;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.sql.expression.ExpressionText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -34,6 +39,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the pages' requests for records. It keeps no record between two requests, and a cursor has only offsets. Any thread. */
@@ -46,6 +52,8 @@ public final class Records implements AutoCloseable {
 
     /** Records above this size are decoded one at a time. */
     private static final int LARGE_BYTES = 64 << 10;
+
+    private static final int COLUMNS_MAX = 2_000;
 
     /**
      * One page of a search.
@@ -68,6 +76,9 @@ public final class Records implements AutoCloseable {
             String beginnings,
             String ends,
             int partitions) {}
+
+    /** @param type in SQL; null for JSON without a schema */
+    public record ShownColumn(String name, @Nullable String type) {}
 
     private final Codecs codecs;
     private final ConsumerPool consumers;
@@ -121,6 +132,29 @@ public final class Records implements AutoCloseable {
                             + ": it is deleted, compacted away, not committed, or not written yet");
         }
         return decode(found.get(0), codecs.decoder(view.keyFormat(), view.valueFormat())::show);
+    }
+
+    /** Returns the columns of the newest record with a value; none if one page of a search finds no such record. */
+    public List<ShownColumn> columns(Identity reader, String topic) {
+        var query = new Scan.Query(topic, null, record -> record.value() != null, 1);
+        var view = new Search.View(Format.AUTO, Format.AUTO, false);
+        List<ConsumerRecord<byte[], byte[]>> newest =
+                read(reader, topic, view, consumer -> scan(consumer, query, new Start.Newest())
+                        .next(1)
+                        .records());
+        return newest.isEmpty() ? List.of() : decode(newest.get(0), this::columnsOf);
+    }
+
+    private List<ShownColumn> columnsOf(ConsumerRecord<byte[], byte[]> record) {
+        Object row = Objects.requireNonNull(
+                        codecs.decoder(Format.AUTO, Format.AUTO).value(record))
+                .data()
+                .value();
+        Stream<ShownColumn> columns = row instanceof Struct struct
+                ? SqlTypes.columns(struct.schema()).stream()
+                        .map(column -> new ShownColumn(column.name(), ExpressionText.of(column.type())))
+                : Fields.names(row).stream().map(name -> new ShownColumn(name, null));
+        return columns.limit(COLUMNS_MAX).toList();
     }
 
     private <T> T read(Identity reader, String topic, Search.View view, Function<Consumer<byte[], byte[]>, T> work) {

@@ -23,6 +23,8 @@ public final class WebFiles {
     /** Leaves out other folders, and the classes of this package. */
     private static final Pattern PATH = Pattern.compile("[\\w-][\\w/-]*\\.(html|js|css|svg)");
 
+    private static final Pattern BARE_IMPORT = Pattern.compile(" from '(?:@\\w+/)?([\\w-]+)';");
+
     private static final Library PREACT = new Library("org.webjars.npm/preact", "webjars/preact");
     private static final Library HTM = new Library("org.mvnpm/htm", "_static/htm");
     private static final Library UPLOT = new Library("org.webjars.npm/uplot", "webjars/uplot");
@@ -79,7 +81,14 @@ public final class WebFiles {
             case "vendor/htm.js" -> HTM.read("dist/htm.module.js");
             case "vendor/uplot.js" -> UPLOT.read("dist/uPlot.esm.js");
             case "vendor/uplot.css" -> UPLOT.read("dist/uPlot.min.css");
-            default -> resource(FOLDER + name);
+            // The page's policy forbids a style element, so the library builds a sheet, as it does for a shadow root.
+            case "vendor/editor/style-mod.js" ->
+                resource(FOLDER + name).map(text -> text.replace("!root.head && ", ""));
+            default ->
+                resource(FOLDER + name)
+                        .map(text -> name.startsWith("vendor/")
+                                ? BARE_IMPORT.matcher(text).replaceAll(" from './$1.js';")
+                                : text);
         };
     }
 

@@ -64,7 +64,7 @@ export function Jump() {
     /** @param {KeyboardEvent} event */
     function onKeyDown(event) {
       const modified = event.ctrlKey || event.metaKey;
-      const typing = event.target instanceof Element && event.target.matches('input, textarea, select');
+      const typing = event.target instanceof Element && event.target.matches('input, textarea, select, [contenteditable]');
       const jumps = modified && event.key === 'k';
       if (document.querySelector('dialog[open], .gate') || !(jumps || (event.key === '/' && !modified && !typing))) return;
       event.preventDefault();

@@ -1,30 +1,57 @@
-import { Field, html } from '../../ui/index.js';
+import { html, useLayoutEffect, useRef, useState } from '../../ui/index.js';
+import { autocompletion } from '../../vendor/editor/autocomplete.js';
+import { defaultKeymap, history, historyKeymap } from '../../vendor/editor/commands.js';
+import { tagHighlighter, tags } from '../../vendor/editor/highlight.js';
+import { bracketMatching, syntaxHighlighting } from '../../vendor/editor/language.js';
+import { EditorView, keymap, lineNumbers, placeholder } from '../../vendor/editor/view.js';
+import { completions, DIALECT } from './completion.js';
 
-const KEYWORDS = `all and as asc between by case cast create cross desc distinct else end except exists filter from full group having in inner
-  intersect interval is join left like limit not null on or order outer over partition right select then union using view when where with`.split(/\s+/);
+const COLORS = tagHighlighter([
+  { tag: [tags.keyword, tags.null], class: 'sql-keyword' },
+  { tag: [tags.string, tags.number, tags.bool], class: 'sql-literal' },
+  { tag: tags.special(tags.string), class: 'sql-name' },
+  { tag: tags.comment, class: 'faint' },
+]);
 
-/** Comments, texts, quoted names and words. */
-const TOKEN = /(--.*|\/\*[^]*?\*\/|'[^']*'?|"[^"]*"?|[\p{L}\w]+)/u;
-
-/** @param {string} token */
-function classOf(token) {
-  if (/^(--|\/\*)/.test(token)) return 'faint';
-  if (/^['\d]/.test(token)) return 'sql-literal';
-  return KEYWORDS.includes(token.toLowerCase()) ? 'sql-keyword' : undefined;
+/**
+ * Creates CodeMirror's editor, which owns the text. Tab leaves it, as any other field.
+ * @param {string} initial
+ * @param {{onChange: (sql: string) => void, onRun: () => void}} handlers
+ */
+export function useEditor(initial, handlers) {
+  const latest = useRef(handlers);
+  latest.current = handlers;
+  return useState(() => new EditorView({
+    doc: initial,
+    extensions: [
+      DIALECT, syntaxHighlighting(COLORS), bracketMatching(), lineNumbers(), history(), EditorView.lineWrapping,
+      autocompletion({ override: completions(), icons: false }),
+      placeholder('SELECT country, sum(amount) FROM orders GROUP BY country ORDER BY 2 DESC'),
+      keymap.of([{ key: 'Mod-Enter', run: () => { latest.current.onRun(); return true; } }, ...defaultKeymap, ...historyKeymap]),
+      EditorView.contentAttributes.of({ 'aria-label': 'SQL' }),
+      EditorView.updateListener.of(update => update.docChanged && latest.current.onChange(update.state.doc.toString())),
+    ],
+  }))[0];
 }
 
 /**
- * A transparent text area over a colored copy of its SQL, which also decides its height. Further properties go to the text area.
- * @param {{value: string, onChange: (sql: string) => void}} props
+ * Writes a name at the cursor.
+ * @param {EditorView} view
+ * @param {string} name
  */
-export function Editor({ value, onChange, ...rest }) {
-  return html`
-    <${Field} label="SQL">
-      ${(/** @type {object} */ control) => html`
-        <div class="sql-editor">
-          <div class="input mono" aria-hidden="true">${`${value}\n`.split(TOKEN).map(token => html`<span class=${classOf(token)}>${token}</span>`)}</div>
-          <textarea class="input mono" rows="6" autocomplete="off" autocapitalize="off" spellcheck=${false} value=${value} ...${control} ...${rest}
-            onInput=${(/** @type {{currentTarget: HTMLTextAreaElement}} */ event) => onChange(event.currentTarget.value)} />
-        </div>`}
-    <//>`;
+export function insert(view, name) {
+  const before = view.state.sliceDoc(0, view.state.selection.main.from);
+  view.dispatch(view.state.replaceSelection(/[^\s.(]$/.test(before) ? ` ${name}` : name));
+  view.focus();
+}
+
+/** @param {{view: EditorView, invalid: boolean}} props */
+export function Editor({ view, invalid }) {
+  const parent = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => {
+    parent.current?.append(view.dom);
+    return () => view.destroy();
+  }, [view]);
+  useLayoutEffect(() => { view.contentDOM.ariaInvalid = String(invalid); }, [view, invalid]);
+  return html`<div class="sql-editor" ref=${parent} />`;
 }

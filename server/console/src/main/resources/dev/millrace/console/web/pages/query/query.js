@@ -1,9 +1,9 @@
 import {
-  api, Button, Command, Empty, ErrorNotice, format, html, Loading, loadStyles, Notice, PageHeader, Progress, Section, setQuery, Table,
+  api, Button, Command, Empty, ErrorNotice, format, html, loadStyles, Notice, PageHeader, Progress, Section, setQuery, Table,
   useEffect, usePoll, useQuery, useState,
 } from '../../ui/index.js';
 import { withRegistry } from '../records/commands.js';
-import { Editor } from './editor.js';
+import { Editor, insert, useEditor } from './editor.js';
 import { Tables } from './tables.js';
 
 await loadStyles(import.meta.resolve('./query.css'));
@@ -39,6 +39,8 @@ function Rows({ result: { headings, rows, count, newest }, status }) {
 function Outcome({ run: { sql, follows, startedMs, state, frame, error } }) {
   const { phase, share = 0, table, failure } = frame ?? {};
   const busy = state !== 'over';
+  const reading = phase === 'READING' || phase === 'WAITING';
+  const seconds = Math.floor((Date.now() - startedMs) / 1000);
   return html`
     ${Boolean(error) && html`<${ErrorNotice} error=${error} />`}
     ${failure && html`
@@ -47,8 +49,11 @@ function Outcome({ run: { sql, follows, startedMs, state, frame, error } }) {
         ${failure.line > 0 && html`<span class="query-mistake mono">${sql.split('\n')[failure.line - 1]}</span>`}
       <//>`}
     ${busy && phase === 'WAITING' && html`<${Notice} tone="warn">The brokers do not answer. The query waits for them.<//>`}
-    ${busy && !table && (phase === 'READING' ? html`<${Progress} share=${share} label="Reading the topics" />`
-      : html`<${Loading} label="Starting and planning the query… ${Math.floor((Date.now() - startedMs) / 1000)} s" />`)}
+    ${busy && !table && html`
+      <div class="stack query-progress">
+        <span class="muted">${reading ? `Reading the topics: ${Math.floor(share * 100)} %` : 'Starting and planning the query'}, ${seconds} s</span>
+        <${Progress} share=${share} label="Reading the topics" />
+      </div>`}
     ${table && html`<${Rows} result=${table} status=${!follows ? '' : busy ? ', following' : ', stopped'} />`}`;
 }
 
@@ -59,6 +64,7 @@ export default function Query() {
   /** @param {Partial<Run>} changes */
   const update = changes => setRun(before => before && { ...before, ...changes });
   const end = () => api.delete('query', { query: { id } });
+  const view = useEditor(sql, { onChange: setSql, onRun: () => start(false) });
   const hasRun = run !== null;
   const running = run?.state === 'running';
 
@@ -91,17 +97,17 @@ export default function Query() {
 
   return html`
     <${PageHeader} title="Query" subtitle="SQL over topics. A compacted topic is a table, and any other holds events." />
-    <div class="stack query-editor">
-      <${Tables} onChoose=${(/** @type {string} */ table) => setSql(`${sql.trimEnd() || 'SELECT * FROM'} ${table}`)} />
-      <${Editor} value=${sql} onChange=${setSql} aria-invalid=${Boolean(run?.frame?.failure?.line) && run?.sql === sql}
-        placeholder="SELECT country, sum(amount) FROM orders GROUP BY country ORDER BY 2 DESC"
-        onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && start(false)} />
-      <div class="row">
-        <${Button} kind="primary" icon="play" title="Ctrl+Enter" disabled=${!sql.trim()} onClick=${() => start(false)}>Run<//>
-        <${Button} icon="refresh" disabled=${!sql.trim()} onClick=${() => start(true)}>Follow<//>
-        ${running && html`<${Button} icon="stop" onClick=${stop}>Stop<//>`}
+    <div class="query-desk">
+      <div class="stack query-editor">
+        <${Editor} view=${view} invalid=${Boolean(run?.frame?.failure?.line) && run?.sql === sql} />
+        <div class="row">
+          <${Button} kind="primary" icon="play" title="Ctrl+Enter" disabled=${!sql.trim()} onClick=${() => start(false)}>Run<//>
+          <${Button} icon="refresh" disabled=${!sql.trim()} onClick=${() => start(true)}>Follow<//>
+          ${running && html`<${Button} icon="stop" onClick=${stop}>Stop<//>`}
+        </div>
+        ${run && html`<${Command} text=${withRegistry('query', [run.sql], { follow: run.follows }, 'brokers')} />`}
       </div>
-      ${run && html`<${Command} text=${withRegistry('query', [run.sql], { follow: run.follows }, 'brokers')} />`}
+      <${Tables} onChoose=${(/** @type {string} */ name, /** @type {string} */ query) => insert(view, sql.trim() ? name : query)} />
     </div>
     ${run && html`<${Outcome} run=${run} />`}`;
 }
