@@ -77,7 +77,8 @@ public final class LiveQuery {
             Map<String, ?> registry,
             Options options) {
         try {
-            OrderedQuery query = QueryPlanners.get().planOrdered(sql, new TopicCatalog(topics, consumer, registry));
+            OrderedQuery query =
+                    QueryPlanners.get().planOrdered(sql, new TopicCatalog(sql, topics, consumer, registry));
             return new LiveQuery(query, consumer, registry, options);
         } catch (OutOfMemoryError e) {
             throw tooLarge(options);

@@ -13,6 +13,7 @@ import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.RegisteredTopics;
 import dev.millrace.pipeline.sql.SqlTypes;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.WiderTypes;
 import dev.millrace.rows.value.JsonReader;
@@ -25,19 +26,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a topic by the schema of its newest record, or else by the JSON of its oldest and newest records. One thread. */
-record TopicCatalog(QueryTopics topics, Consumer<byte[], byte[]> consumer, Map<String, ?> registry) implements Catalog {
+record TopicCatalog(String sql, QueryTopics topics, Consumer<byte[], byte[]> consumer, Map<String, ?> registry)
+        implements Catalog {
 
     /** The records at each end of a topic that give plain JSON its types. */
     private static final int SAMPLE_RECORDS = 1_000;
@@ -49,6 +53,36 @@ record TopicCatalog(QueryTopics topics, Consumer<byte[], byte[]> consumer, Map<S
                 .sorted(Comparator.comparing((String name) -> name.startsWith("_"))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
+    }
+
+    /** The planner asks this of all topics, so only those that the query may name are read. */
+    @Override
+    public String origin(String topic) {
+        String table = topic.substring(topic.lastIndexOf('.') + 1);
+        if (!sql.toLowerCase(Locale.ROOT).contains(table.toLowerCase(Locale.ROOT))
+                || topics.kindOf(topic) == Kind.SECRET) {
+            return table;
+        }
+        try (var codecs = new Codecs(registry)) {
+            List<ConsumerRecord<byte[], byte[]>> newest = sample(topic, new Start.Newest());
+            DefinedTable defined = newest.isEmpty()
+                    ? null
+                    : DefinedTable.in(schemaOf(newest.get(0), codecs.decoder(Format.AUTO, Format.AUTO)));
+            return defined == null || defined.table().schema().isEmpty()
+                    ? Catalog.super.origin(topic)
+                    : defined.table().schema() + "." + defined.table().name();
+        } catch (TopicAuthorizationException | ValueException e) {
+            return table; // If the query means this topic, describing it reports the failure.
+        }
+    }
+
+    private static @Nullable Schema schemaOf(ConsumerRecord<byte[], byte[]> record, RecordDecoder decoder)
+            throws ValueException {
+        Decoded value = decoder.value(record);
+        return value != null
+                ? value.data().schema()
+                : TableDescription.parse(new String(requireNonNull(description(record)), StandardCharsets.UTF_8))
+                        .columns();
     }
 
     @Override
@@ -103,11 +137,7 @@ record TopicCatalog(QueryTopics topics, Consumer<byte[], byte[]> consumer, Map<S
 
     private List<Column> columns(String topic, List<ConsumerRecord<byte[], byte[]>> newest, RecordDecoder decoder)
             throws ValueException {
-        Decoded last = decoder.value(newest.get(0));
-        Schema schema = last != null
-                ? last.data().schema()
-                : TableDescription.parse(new String(requireNonNull(description(newest.get(0))), StandardCharsets.UTF_8))
-                        .columns();
+        Schema schema = schemaOf(newest.get(0), decoder);
         if (schema != null && schema.type() == Schema.Type.STRUCT) {
             return SqlTypes.columns(schema);
         }
@@ -124,7 +154,8 @@ record TopicCatalog(QueryTopics topics, Consumer<byte[], byte[]> consumer, Map<S
         if (types.isEmpty()) {
             throw new SqlException("the records of topic " + topic + " have no columns: "
                     + Objects.requireNonNullElse(
-                            requireNonNull(last).error(), "a query reads Avro records and JSON objects"));
+                            requireNonNull(decoder.value(newest.get(0))).error(),
+                            "a query reads Avro records and JSON objects"));
         }
         return types.entrySet().stream()
                 .map(field -> new Column(
