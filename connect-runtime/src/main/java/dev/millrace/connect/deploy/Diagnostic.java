@@ -58,7 +58,11 @@ public record Diagnostic(String connector, String setting, Severity severity, St
     }
 
     public static Diagnostic of(String connector, Problem problem) {
-        return new Diagnostic(connector, "", problem.isWarning() ? Severity.WARNING : Severity.ERROR, problem);
+        return of(connector, "", problem);
+    }
+
+    public static Diagnostic of(String connector, String setting, Problem problem) {
+        return new Diagnostic(connector, setting, problem.isWarning() ? Severity.WARNING : Severity.ERROR, problem);
     }
 
     /** Returns this finding as an error or a warning. */

@@ -12,6 +12,7 @@ import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSource;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -107,6 +109,9 @@ public final class TableCheck {
         List<Diagnostic> problems = new ArrayList<>();
         configs.forEach((reader, config) -> {
             try {
+                if (isNew.test(reader)) {
+                    problems.addAll(checkTransforms(reader, config, configs.values()));
+                }
                 if (!is(TableConsumer.class, config)) {
                     return;
                 }
@@ -126,6 +131,22 @@ public final class TableCheck {
             }
         });
         return problems;
+    }
+
+    private List<Diagnostic> checkTransforms(
+            String connector, Map<String, String> config, Collection<Map<String, String>> all) {
+        if (!config.containsKey(ConnectorDefinition.TRANSFORMS)) {
+            return List.of();
+        }
+        Map<String, String> bare = new HashMap<>(config);
+        bare.remove(ConnectorDefinition.TRANSFORMS);
+        Supplier<List<Table>> input = () -> plugins.connector(config).type() == PluginType.SOURCE
+                ? knownTables(config)
+                : all.stream().flatMap(source -> tables(source, bare).stream()).toList();
+        return TransformedTables.problems(input, secrets.resolveToValidate(config), plugins).entrySet().stream()
+                .map(found -> Diagnostic.of(
+                        connector, found.getKey(), found.getValue().hide(secrets::hide)))
+                .toList();
     }
 
     /** Returns the known tables of a source, as a sink's task gets them. */

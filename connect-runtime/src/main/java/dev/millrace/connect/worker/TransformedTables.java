@@ -6,10 +6,14 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.connect.Zeros;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableTransform;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -49,6 +53,39 @@ final class TransformedTables {
         return table != null && isBlank ? table.withUntyped(columns(table)) : table;
     }
 
+    /** Returns the problems that a connector's transformations find, by their settings. It asks for the tables only if one checks them. */
+    static Map<String, Problem> problems(
+            Supplier<List<Table>> input, Map<String, String> config, ConfiguredPlugins plugins) {
+        Map<String, Problem> problems = new LinkedHashMap<>();
+        List<String> aliases = ConnectorDefinition.list(config.get(ConnectorDefinition.TRANSFORMS));
+        for (String alias : aliases) {
+            String prefix = ConnectorDefinition.TRANSFORMS + "." + alias + ".";
+            Map<String, String> step = ConnectorDefinition.withPrefix(prefix, config);
+            if (step.containsKey("predicate")
+                    || !(plugins.transformation(alias, step) instanceof TableTransform<?> kind
+                            && kind.checksTables(step))) {
+                continue;
+            }
+            Map<String, String> earlier = only(aliases.subList(0, aliases.indexOf(alias)), config);
+            try (Transformations<SinkRecord> alone = plugins.transformations(only(List.of(alias), config))) {
+                var own = (TableTransform<SinkRecord>) alone.links().get(0).transformation();
+                input.get().stream()
+                        .map(table -> after(table, earlier, plugins))
+                        .filter(Objects::nonNull)
+                        .map(table -> PluginScope.call(own, () -> own.check(table)))
+                        .forEach(found ->
+                                found.forEach((setting, problem) -> problems.putIfAbsent(prefix + setting, problem)));
+            }
+        }
+        return problems;
+    }
+
+    private static Map<String, String> only(List<String> aliases, Map<String, String> config) {
+        Map<String, String> part = new HashMap<>(config);
+        part.put(ConnectorDefinition.TRANSFORMS, String.join(",", aliases));
+        return part;
+    }
+
     private static List<String> columns(Table table) {
         return table.record().valueSchema().fields().stream().map(Field::name).toList();
     }
@@ -75,9 +112,7 @@ final class TransformedTables {
         if (!(kind instanceof TableTransform) && !PREDICTABLE.contains(value(step, "type"))) {
             return null;
         }
-        Map<String, String> alone = new HashMap<>(config);
-        alone.put(ConnectorDefinition.TRANSFORMS, alias);
-        try (Transformations<SinkRecord> transformation = plugins.transformations(alone)) {
+        try (Transformations<SinkRecord> transformation = plugins.transformations(only(List.of(alias), config))) {
             SinkRecord madeUp = with(record, zero(record.keySchema()), zero(record.valueSchema()));
             SinkRecord result = transformation.links().get(0).transformation() instanceof TableTransform<SinkRecord> own
                     ? PluginScope.call(own, () -> own.describe(madeUp))

@@ -25,7 +25,7 @@ class MirrorIT {
             jobs:
               sums: {source: Sums.java}
             sinks:
-              copy:   {url: "jdbc:sqlite:copy.db", from: [shop.orders, shop.visits], where: value.amount > 0, select: {twice: value.amount * 2}}
+              copy:   {url: "jdbc:sqlite:copy.db", from: [shop.orders, shop.visits], where: amount > 0, select: {twice: value.amount * 2}}
               report: {url: "jdbc:sqlite:report.db", from: sums}
             """;
 
@@ -195,7 +195,7 @@ class MirrorIT {
             terminal.run(copy + "'value.id > 0'");
             Files.writeString(export, "{\"id\":1}\n{\"id\":2}\n");
 
-            terminal.run(copy + "'value.id > 1'");
+            terminal.run(copy + "'id > 1'");
 
             assertThat(rows("copy", "items", "SELECT id, typeof(error) error FROM %s"))
                     .containsExactly(Map.of("id", 2, "error", "null"));

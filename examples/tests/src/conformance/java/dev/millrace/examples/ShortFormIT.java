@@ -31,6 +31,8 @@ class ShortFormIT {
                 select:
                   total: value.amont * 2                 # sources.c.select.total: … no field 'amont'
               d: {path: orders.csv, where: value.id = 1} # sources.d.where: 'value.id = 1' at 1:10
+              r: {path: orders.csv, where: id IS}        # sources.r.where: 'id IS': the expression ends too early
+              s: {path: orders.csv, select: {n: amont}}  # sources.s.select.n: … no column 'amont'
               e:
                 path: orders.csv
                 config: {csv.seperator.char: ";"}        # sources.e.config.csv.seperator.char: … csv.separator.char
@@ -48,7 +50,7 @@ class ShortFormIT {
               q: {url: "jdbc:sqlite:shop.db"}
               j: {type: NoSuchSource}                    # sources.j.type: … NoSuchSource
             sinks:
-              k: {path: out, from: [a, b, c, d, e, f, g, h, j]}
+              k: {path: out, from: [a, b, c, d, e, f, g, h, j, r, s]}
               n: {url: "jdbc:sqlite:no/copy.db", from: i} # sinks.n.url: … does not exist; create it
               o:
                 url: jdbc:sqlite:copy.db
@@ -104,7 +106,7 @@ class ShortFormIT {
         Files.writeString(folder.resolve("short.yaml"), """
                 name: shop
                 sources:
-                  orders: {path: orders.csv, key: id, select: {twice: value.amount * 2}}
+                  orders: {path: orders.csv, key: id, select: {twice: amount * 2}}
                 sinks:
                   report: {url: "jdbc:h2:./report"}
                   large: {path: large.csv, where: value.amount > 1}

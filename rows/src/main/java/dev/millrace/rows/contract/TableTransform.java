@@ -1,5 +1,7 @@
 package dev.millrace.rows.contract;
 
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.Map;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
@@ -20,5 +22,15 @@ public interface TableTransform<R extends ConnectRecord<R>> extends Transformati
     /** Returns whether each record stays in its topic. The worker asks a configured instance. */
     default boolean keepsTopics() {
         return true;
+    }
+
+    /** Returns whether {@link #check} can find anything with these settings. A source may need long to describe its tables. */
+    default boolean checksTables(Map<String, String> settings) {
+        return false;
+    }
+
+    /** Returns the problems that the rows of a table will have, by the settings that cause them. The worker asks a configured instance. */
+    default Map<String, Problem> check(Table table) {
+        return Map.of();
     }
 }

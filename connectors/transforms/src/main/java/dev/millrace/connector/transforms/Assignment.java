@@ -57,7 +57,7 @@ final class Assignment {
         }
         try {
             return result(record, sqlRules)
-                    .map(data -> set(record, sqlRules ? apartFromKey(record, data) : data))
+                    .map(data -> set(record, sqlRules ? apartFromKey(target, record, data) : data))
                     .orElse(record);
         } catch (DataException e) {
             throw new DataException(target + ": " + e.getMessage(), e);
@@ -127,7 +127,7 @@ final class Assignment {
     }
 
     /** A sink takes such a column from the key, and would drop the result without a word. */
-    private SchemaAndValue apartFromKey(ConnectRecord<?> record, SchemaAndValue data) {
+    static SchemaAndValue apartFromKey(RecordPath target, ConnectRecord<?> record, SchemaAndValue data) {
         if (target.root().equals("value") && target.names().size() == 1 && record.key() instanceof Struct key) {
             Field field = key.schema().field(target.names().get(0));
             if (field != null && !Objects.deepEquals(key.get(field), data.value())) {

@@ -1,7 +1,11 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.contract.SqlExpression;
+import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableTransform;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -17,6 +21,8 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> extends RecordP
     private List<Assignment> assignments = List.of();
     private List<Function<R, @Nullable R>> removals = List.of();
     private boolean sqlRules;
+    private LanguageChoice language = LanguageChoice.CEL;
+    private @Nullable SqlAssignment inSql;
 
     @Override
     public ConfigDef config() {
@@ -25,7 +31,7 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> extends RecordP
                         SET,
                         ConfigDef.Type.STRING,
                         "",
-                        parsedBy(Assignments::parse),
+                        parsedBy(ExpressionMapping::validate),
                         ConfigDef.Importance.HIGH,
                         "Assignments of the form PATH[: TYPE] = EXPRESSION, on separate lines or separated by semicolons.")
                 .define(
@@ -40,10 +46,24 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> extends RecordP
     @Override
     void configure(AbstractConfig config) {
         sqlRules = config.getBoolean(SQL_RULES);
-        assignments = Assignments.parse(config.getString(SET));
+        String statements = config.getString(SET);
+        language = languageOf(statements);
+        SqlExpression sql = language.sql();
+        inSql = sql == null ? null : new SqlAssignment(statements, sql);
+        assignments = sql == null ? Assignments.parse(statements) : List.of();
         removals = config.getList(REMOVE).stream()
                 .map(path -> removal(RecordPath.ofField(path)))
                 .toList();
+    }
+
+    private static void validate(String statements) {
+        if (languageOf(statements).sql() == null) {
+            Assignments.parse(statements);
+        }
+    }
+
+    private static LanguageChoice languageOf(String statements) {
+        return LanguageChoice.of(SqlAssignment.expressionOf(statements), false, () -> Assignments.parse(statements));
     }
 
     private Function<R, @Nullable R> removal(RecordPath path) {
@@ -77,8 +97,21 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> extends RecordP
         return assignments.stream().noneMatch(Assignment::setsTopic);
     }
 
+    @Override
+    public boolean checksTables(Map<String, String> settings) {
+        return LanguageChoice.mayBeSql(SqlAssignment.expressionOf(settings.getOrDefault(SET, "")));
+    }
+
+    @Override
+    public Map<String, Problem> check(Table table) {
+        return language.check(table, SET);
+    }
+
     private @Nullable R map(R record, boolean schemasOnly) {
         R current = record;
+        if (inSql != null) {
+            current = schemasOnly ? inSql.describe(record) : inSql.apply(record);
+        }
         for (int i = 0; current != null && i < assignments.size(); i++) {
             Assignment next = assignments.get(i);
             current = schemasOnly ? next.describe(current, sqlRules) : next.apply(current, sqlRules);

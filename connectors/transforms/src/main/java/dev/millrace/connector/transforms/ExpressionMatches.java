@@ -1,6 +1,7 @@
 package dev.millrace.connector.transforms;
 
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -10,21 +11,25 @@ import org.jspecify.annotations.Nullable;
 /** Matches the records for which a condition holds. A condition that needs a value does not match a tombstone. */
 public final class ExpressionMatches<R extends ConnectRecord<R>> extends RecordPlugin implements Predicate<R> {
 
-    private static final String CONDITION = "condition";
+    static final String CONDITION = "condition";
 
     private @Nullable Expression condition;
     private boolean sqlRules;
 
     @Override
     public ConfigDef config() {
+        return definition(Expression::condition, "A CEL expression");
+    }
+
+    static ConfigDef definition(Consumer<String> parser, String kind) {
         return withSqlRules(new ConfigDef()
                 .define(
                         CONDITION,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        parsedBy(Expression::condition),
+                        parsedBy(parser),
                         ConfigDef.Importance.HIGH,
-                        "A CEL expression that is true for the wanted records."));
+                        kind + " that is true for the wanted records."));
     }
 
     @Override

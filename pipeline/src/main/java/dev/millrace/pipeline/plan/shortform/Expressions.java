@@ -37,6 +37,11 @@ public final class Expressions {
     /** The value, or one of its fields as value.a or value.`a b`. */
     private static final Pattern ANY_READ = Pattern.compile("\\bvalue\\b(?:\\.(\\w++(?!\\s*\\()|`[^`,]+`))?");
 
+    /** A string, or a column whose field SQL reads as a.b, "a".b or (a).b. The variables and methods of CEL are none. */
+    private static final Pattern STRING_OR_STRUCT = Pattern.compile(
+            "(?U)(?<![\\w.])(?!(?:key|headers)\\.)(\"[^\",]+\"|[\\p{L}_]\\w*+)\\)?\\.(?:\"|\\w++(?!\\s*\\())|"
+                    + STRING);
+
     private Expressions() {}
 
     /** Compiles one expression if a pipeline has any. The first one loads 1,700 classes. */
@@ -54,11 +59,22 @@ public final class Expressions {
 
     /** Returns all fields that an entry's expressions may read; {@code *} stands for any. */
     static Set<String> fieldsRead(Endpoint endpoint) {
-        return ANY_READ.matcher(endpoint.where() + "\n"
-                        + String.join("\n", endpoint.select().values()))
-                .results()
-                .map(read -> read.group(1) == null ? "*" : read.group(1).replace("`", ""))
+        return Stream.concat(Stream.ofNullable(endpoint.where()), endpoint.select().values().stream())
+                .flatMap(Expressions::fieldsRead)
                 .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> fieldsRead(String expression) {
+        if (ANY_READ.matcher(expression).find()) {
+            return ANY_READ.matcher(expression)
+                    .results()
+                    .map(read -> read.group(1) == null ? "*" : read.group(1).replace("`", ""));
+        }
+        return STRING_OR_STRUCT
+                .matcher(expression)
+                .results()
+                .filter(read -> read.group(1) != null)
+                .map(read -> read.group(1).replace("\"", ""));
     }
 
     static void addTo(Draft<?> draft) {

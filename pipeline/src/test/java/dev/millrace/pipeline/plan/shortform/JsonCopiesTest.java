@@ -18,6 +18,7 @@ class JsonCopiesTest {
             url: 'jdbc:h2:a'                                      | ^^     | string
             path: out.jsonl                                       | ^^     |
             path: out.csv, where: 'has(value.a.b) && value.c > 1' | a,c    | string
+            path: out.csv, where: 'a.b > 1.5 AND c = 1'           | a      | string
             path: out.csv, select: {n: 'size(value)'}             | *      | string
             path: out.csv, config: {nested.values: flatten}       | *      | string
             path: out.parquet                                     |        | string

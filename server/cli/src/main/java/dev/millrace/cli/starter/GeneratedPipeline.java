@@ -18,7 +18,7 @@ public final class GeneratedPipeline {
     /**
      * The data to read.
      *
-     * @param where an expression in CEL; null for all rows
+     * @param where an expression in SQL or CEL; null for all rows
      */
     public record Input(
             Location location,

@@ -4,10 +4,12 @@ import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.OrderedQuery;
 import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlanner;
+import dev.millrace.sql.plan.RowExpression;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlFile;
 import dev.millrace.sql.planner.algebra.Variables;
 import dev.millrace.sql.planner.bind.Queries;
+import dev.millrace.sql.planner.bind.RowTerm;
 import dev.millrace.sql.planner.syntax.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,5 +71,10 @@ public final class CalcitePlanner implements QueryPlanner {
             throw all.get(0);
         }
         return planned;
+    }
+
+    @Override
+    public RowExpression parseExpression(String sql) {
+        return RowTerm.parse(sql);
     }
 }

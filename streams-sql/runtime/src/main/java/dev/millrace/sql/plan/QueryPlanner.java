@@ -15,4 +15,7 @@ public interface QueryPlanner {
 
     /** Plans the last statement for a reader that sorts its rows. A topic has no order, so {@link #plan} drops that. */
     OrderedQuery planOrdered(String sql, Catalog catalog);
+
+    /** Parses an expression that stands outside of a query. */
+    RowExpression parseExpression(String sql);
 }

@@ -64,7 +64,7 @@ public final class CopyCommand extends Command {
                 .addOption(Command.valued(
                         "where",
                         "EXPRESSION",
-                        "Copy only the rows for which this holds, such as 'value.amount > 100'."))
+                        "Copy only the rows for which this SQL or CEL holds, such as 'amount > 100'."))
                 .addOption(Command.flag(
                         "mirror", "Make TO equal to FROM at each run: changed and deleted rows follow too."))
                 .addOption(Command.valued(
