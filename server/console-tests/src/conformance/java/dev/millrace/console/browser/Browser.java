@@ -148,7 +148,8 @@ final class Browser implements AutoCloseable {
             String select = """
                     const [field] = arguments;
                     field.focus();
-                    if (field.isContentEditable) getSelection().selectAllChildren(field);
+                    const selectAll = {key: 'a', [/Mac/.test(navigator.platform) ? 'metaKey' : 'ctrlKey']: true};
+                    if (field.isContentEditable) field.dispatchEvent(new KeyboardEvent('keydown', selectAll));
                     else field.select();
                     return field.matches(':focus');
                     """;

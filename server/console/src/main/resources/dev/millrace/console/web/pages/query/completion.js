@@ -1,6 +1,6 @@
 import { api } from '../../ui/index.js';
 import { ifNotIn } from '../../vendor/editor/autocomplete.js';
-import { keywordCompletionSource, SQLDialect } from '../../vendor/editor/lang-sql.js';
+import { SQLDialect } from '../../vendor/editor/lang-sql.js';
 
 /** @typedef {{name: string, type?: string}} Column */
 
@@ -28,12 +28,13 @@ async function topics(q) {
 }
 
 /**
- * @param {string} table may lack the first parts of its topic
+ * @param {string} table may lack the first parts of its topic, or have a schema in their place
  * @returns {Promise<Column[]>}
  */
 async function columnsOf(table) {
-  const names = await topics(table);
-  const topic = names.includes(table) ? table : names.find(name => `.${name}`.toLowerCase().endsWith(`.${table.toLowerCase()}`));
+  const last = table.slice(table.lastIndexOf('.') + 1).toLowerCase();
+  const names = await topics(last);
+  const topic = names.includes(table) ? table : names.find(name => `.${name}`.toLowerCase().endsWith(`.${last}`));
   return topic ? api.get('records/columns', { query: { topic } }) : [];
 }
 
@@ -48,11 +49,12 @@ async function names(context) {
     return { from: context.pos - table.length, options: found.map(label => ({ label, apply: tableName(label), boost: 1 })) };
   }
   const word = context.matchBefore(/[a-z_]\w*/i);
-  if (!word && !context.explicit && !context.matchBefore(/[a-z_]\w*\./i)) return null;
+  // A single letter is often an alias, which Enter must not replace.
+  if (!context.explicit && !context.matchBefore(/[a-z_][\w.]+/i)) return null;
   const tables = new Set([...context.state.doc.toString().matchAll(TABLE)].map(([, name]) => name.replaceAll('"', '')));
   const columns = await Promise.all([...tables].map(name => columnsOf(name).catch(() => [])));
   const options = columns.flat().map(({ name, type }) => ({ label: name, apply: quoted(name), detail: type, boost: 1 }));
   return { from: word?.from ?? context.pos, options, validFor: /^\w*$/ };
 }
 
-export const completions = () => [ifNotIn(['String', 'QuotedIdentifier', 'LineComment', 'BlockComment'], names), keywordCompletionSource(DIALECT, true)];
+export const COMPLETIONS = [ifNotIn(['String', 'QuotedIdentifier', 'LineComment', 'BlockComment'], names)];

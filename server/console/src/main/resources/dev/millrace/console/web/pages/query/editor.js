@@ -4,7 +4,7 @@ import { defaultKeymap, history, historyKeymap } from '../../vendor/editor/comma
 import { tagHighlighter, tags } from '../../vendor/editor/highlight.js';
 import { bracketMatching, syntaxHighlighting } from '../../vendor/editor/language.js';
 import { EditorView, keymap, lineNumbers, placeholder } from '../../vendor/editor/view.js';
-import { completions, DIALECT } from './completion.js';
+import { COMPLETIONS, DIALECT } from './completion.js';
 
 const COLORS = tagHighlighter([
   { tag: [tags.keyword, tags.null], class: 'sql-keyword' },
@@ -12,6 +12,15 @@ const COLORS = tagHighlighter([
   { tag: tags.special(tags.string), class: 'sql-name' },
   { tag: tags.comment, class: 'faint' },
 ]);
+
+/** When Chromium replaces colored text itself, it adds an inline style, which the page's policy refuses. */
+const OVERTYPING = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
 
 /**
  * Creates CodeMirror's editor, which owns the text. Tab leaves it, as any other field.
@@ -24,8 +33,8 @@ export function useEditor(initial, handlers) {
   return useState(() => new EditorView({
     doc: initial,
     extensions: [
-      DIALECT, syntaxHighlighting(COLORS), bracketMatching(), lineNumbers(), history(), EditorView.lineWrapping,
-      autocompletion({ override: completions(), icons: false }),
+      DIALECT, syntaxHighlighting(COLORS), bracketMatching(), lineNumbers(), history(), EditorView.lineWrapping, OVERTYPING,
+      autocompletion({ override: COMPLETIONS, icons: false }),
       placeholder('SELECT country, sum(amount) FROM orders GROUP BY country ORDER BY 2 DESC'),
       keymap.of([{ key: 'Mod-Enter', run: () => { latest.current.onRun(); return true; } }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': 'SQL' }),

@@ -50,7 +50,7 @@ function Outcome({ run: { sql, follows, startedMs, state, frame, error } }) {
       <//>`}
     ${busy && phase === 'WAITING' && html`<${Notice} tone="warn">The brokers do not answer. The query waits for them.<//>`}
     ${busy && !table && html`
-      <div class="stack query-progress">
+      <div class="stack">
         <span class="muted">${reading ? `Reading the topics: ${Math.floor(share * 100)} %` : 'Starting and planning the query'}, ${seconds} s</span>
         <${Progress} share=${share} label="Reading the topics" />
       </div>`}
