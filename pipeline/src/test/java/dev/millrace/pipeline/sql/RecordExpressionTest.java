@@ -92,7 +92,7 @@ class RecordExpressionTest {
             sum(id)              ; takes one row
             id IN (SELECT 1)     ; takes one row
             id > 1 LIMIT 1       ; takes one row
-            "Order Date" < now() ; now
+            "Order Date" < now() ; changes while
             1 / (id - 7)         ; zero
             """)
     void names_a_mistake_in_one_line(String sql, String cause) {

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.operations.query.LiveQuery.Options;
 import dev.millrace.operations.query.LiveQuery.State;
 import dev.millrace.pipeline.sql.SqlTypes;
+import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.table.TableDefinition;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.schemas.client.MemoryRegistry;
 import dev.millrace.schemas.client.RegistryConfig;
@@ -18,6 +20,7 @@ import dev.millrace.sql.plan.Table;
 import dev.millrace.streams.record.topic.Format;
 import dev.millrace.streams.record.topic.TopicFormat;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +31,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.json.JsonConverter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -106,6 +113,22 @@ class LiveQueryTest {
             """)
     void answers_in_the_order_of_the_query(String sql, String rows) {
         assertThat(answer(sql)).isEqualTo(rows);
+    }
+
+    @Test
+    void finds_a_table_by_the_schema_that_it_has_in_its_source() {
+        var table = new TableDefinition("shop.items", "postgresql", "1", "sales", "items", "", List.of());
+        Schema rows =
+                new DefinedTable(table, Map.of()).addTo(SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA));
+        topics.create("shop.items", EVENTS, 1);
+        try (var converter = new JsonConverter()) {
+            converter.configure(Map.of(), false);
+            byte[] row = converter.fromConnectData("shop.items", rows, new Struct(rows).put("id", 7));
+            topics.send("shop.items", null, new String(row, StandardCharsets.UTF_8));
+        }
+
+        assertThat(answer("SELECT id FROM sales.items")).isEqualTo("7");
+        assertThatThrownBy(() -> answer("SELECT id FROM public.items")).hasMessageContaining("no table");
     }
 
     @Test

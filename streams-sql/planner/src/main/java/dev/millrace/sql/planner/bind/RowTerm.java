@@ -67,6 +67,15 @@ public record RowTerm(Term term) implements RowExpression {
         var queries = new Queries(NO_TABLES);
         Rows none = queries.read(new Node.Values(List.of(), List.of()));
         var block = new Block(queries, none.relation(), Scope.EMPTY.inner(fields));
-        return isCondition ? block.condition(term) : block.value(term);
+        Expression value = isCondition ? block.condition(term) : block.value(term);
+        if (readsClock(value)) {
+            throw new SqlException("now() changes while the row stays the same: write a date, or a job with sql");
+        }
+        return value;
+    }
+
+    private static boolean readsClock(Expression value) {
+        return value instanceof Expression.Call call
+                && (call.function().equals("now") || call.arguments().stream().anyMatch(RowTerm::readsClock));
     }
 }
