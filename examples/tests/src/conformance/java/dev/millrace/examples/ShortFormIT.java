@@ -31,7 +31,7 @@ class ShortFormIT {
                 select:
                   total: value.amont * 2                 # sources.c.select.total: … no field 'amont'
               d: {path: orders.csv, where: value.id = 1} # sources.d.where: 'value.id = 1' at 1:10
-              r: {path: orders.csv, where: id IS}        # sources.r.where: 'id IS': the expression ends too early
+              r: {path: orders.csv, where: id IS}        # sources.r.where: 'id IS': the query ends too early
               s: {path: orders.csv, select: {n: amont}}  # sources.s.select.n: … no column 'amont'
               e:
                 path: orders.csv

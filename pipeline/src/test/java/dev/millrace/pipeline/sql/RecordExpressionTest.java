@@ -86,7 +86,7 @@ class RecordExpressionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '^', textBlock = """
-            id >                 ; the expression ends too early
+            id >                 ; the query ends too early
             amont > 1            ; did you mean 'amount'?
             name > 1             ; text
             sum(id)              ; takes one row

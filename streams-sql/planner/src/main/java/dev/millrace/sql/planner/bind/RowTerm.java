@@ -30,8 +30,7 @@ public record RowTerm(Term term) implements RowExpression {
 
     public static RowTerm parse(String sql) {
         List<Statement> statements = Statement.parse("SELECT 1 FROM t WHERE " + sql, (view, mistake) -> {
-            throw new SqlException(
-                    String.valueOf(mistake.getMessage()).replace("the query", "the expression"), 0, mistake);
+            throw mistake;
         });
         if (statements.get(0).query() instanceof SqlSelect select
                 && select.getGroup() == null
