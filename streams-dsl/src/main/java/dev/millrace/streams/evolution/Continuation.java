@@ -39,7 +39,7 @@ public record Continuation(
             Predicate<String> hasRecords) {
         if (recorded != null && !outline.hasQueryOf(recorded)) {
             throw new TopologyException("The query of '" + outline.applicationId()
-                    + "' or the columns that it reads have changed, so its state and results don't fit: add --recompute"
+                    + "', its functions or the columns that it reads have changed, so its state and results don't fit: add --recompute"
                     + " to apply or rollback; for a run, use millrace recompute or --fresh");
         }
         List<TopicRole> before = recorded != null ? recorded : TopologyChange.guessBefore(outline.roles(), existing);

@@ -41,14 +41,22 @@ public sealed interface RelationStep extends Step {
         }
     }
 
-    /** @param graceMs null if the state never expires */
-    record State(StoreSpec store, @Nullable Long graceMs) {
+    /**
+     * @param graceMs null if the state never expires
+     * @param inLocalTime whether the times of its events have no zone
+     */
+    record State(StoreSpec store, @Nullable Long graceMs, boolean inLocalTime) {
+
+        public State withLocalTime(boolean local) {
+            return new State(store, graceMs, local);
+        }
 
         public static State named(String name, @Nullable Long graceMs) {
             return new State(
                     StoreSpec.of(name, Materialized.with(Serdes.ByteArray(), Serdes.ByteArray()), null)
                             .withLayout("relation"),
-                    graceMs);
+                    graceMs,
+                    false);
         }
     }
 

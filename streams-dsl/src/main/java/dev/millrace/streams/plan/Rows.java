@@ -14,7 +14,7 @@ public final class Rows {
         return both;
     }
 
-    public static @Nullable Object[] append(@Nullable Object[] row, Object value) {
+    public static @Nullable Object[] append(@Nullable Object[] row, @Nullable Object value) {
         return concat(row, new Object[] {value});
     }
 

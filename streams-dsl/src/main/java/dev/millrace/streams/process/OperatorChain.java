@@ -234,6 +234,9 @@ public final class OperatorChain implements TaskGraph {
     @Override
     public void setFiniteInput(boolean finite) {
         watermarks.setFiniteInput(finite);
+        if (context.queryClock != null) {
+            context.queryClock.setFiniteInput(finite);
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.StoreSpec;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -21,11 +22,16 @@ abstract class StatefulOperator extends RelationOperator {
     /** The changed groups that wait for a commit. */
     static final int PENDING_MAX = 200_000;
 
+    /** How far a local time can be behind UTC. */
+    private static final long WESTMOST_ZONE_MS = Duration.ofHours(12).toMillis();
+
     final RowStore store;
 
     private final boolean expires;
     private final boolean holdsResults;
     private final long graceMs;
+    private final long behindClockMs;
+    private long eventTimeMs;
 
     /** The last deadline that the watermark has passed, and the last that the end of an input has. */
     private final CommittedLong closedMs;
@@ -42,6 +48,7 @@ abstract class StatefulOperator extends RelationOperator {
         StoreSpec spec = step.state().store();
         this.store = setup.openStore(spec, RowStore::new);
         this.expires = step.expires();
+        this.behindClockMs = step.state().inLocalTime() ? WESTMOST_ZONE_MS : 0;
         this.holdsResults = expires && step.holdsResults();
         this.graceMs = Objects.requireNonNullElse(step.state().graceMs(), 0L);
         this.closedMs = expires ? setup.committedLong(spec, 'c', Long.MIN_VALUE) : new CommittedLong(Long.MIN_VALUE);
@@ -106,6 +113,7 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public final boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        eventTimeMs = watermarkMs == Long.MAX_VALUE ? eventTimeMs : Math.max(eventTimeMs, watermarkMs);
         closedMs.set(Math.max(closedMs.get(), closeTimeMs(watermarkMs)));
         return sendPending(timeIsUp) && store.expire(Math.max(closedMs.get(), endedMs.get()), this::onDue, timeIsUp);
     }
@@ -119,7 +127,10 @@ abstract class StatefulOperator extends RelationOperator {
             // Only as far as there are windows, so that old input can go on after a pause.
             CommittedLong passedMs = idleness.isEndOfInput() ? endedMs : closedMs;
             store.expire(
-                    idleness.isEndOfInput() ? Long.MAX_VALUE - 1 : idleness.wallClockMs() - graceMs,
+                    idleness.isEndOfInput()
+                            ? Long.MAX_VALUE - 1
+                            : Math.max(idleness.wallClockMs() - behindClockMs, eventTimeMs + idleness.durationMs())
+                                    - graceMs,
                     entry -> {
                         passedMs.set(Math.max(passedMs.get(), entry.deadlineMs()));
                         onDue(entry);

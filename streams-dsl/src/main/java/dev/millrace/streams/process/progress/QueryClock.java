@@ -15,7 +15,12 @@ public final class QueryClock {
     static final char TAG = '@';
     private static final long TICK_MS = 1000;
 
+    /** A run ends only when all its parts are at rest at once. */
+    private static final long FINITE_TICK_MS = 60_000;
+
     private final CommittedLong nowMs;
+
+    private long tickMs = TICK_MS;
     private long stepTimeMs;
     private long steppedAtMs;
 
@@ -33,6 +38,10 @@ public final class QueryClock {
                 && (Collections.min(timesMs) < timeMs || committed.stream().anyMatch(CatchUp::hasDeferredWork));
     }
 
+    public void setFiniteInput(boolean finite) {
+        tickMs = finite ? FINITE_TICK_MS : TICK_MS;
+    }
+
     public long nowMs() {
         return nowMs.get();
     }
@@ -44,13 +53,14 @@ public final class QueryClock {
     }
 
     public boolean awaitsStep(long wallClockMs) {
-        return Math.abs(wallClockMs - steppedAtMs) >= TICK_MS;
+        return Math.abs(wallClockMs - steppedAtMs) >= tickMs;
     }
 
+    /** @param lastRecordMs or the start of the task */
     public void beforeFlush(Stepping stepping, long wallClockMs, long lastRecordMs) {
         if (stepping != Stepping.NONE) {
             nowMs.set(Math.max(nowMs(), stepTimeMs));
-        } else if (lastRecordMs > nowMs() || wallClockMs - nowMs() >= TICK_MS) {
+        } else if (lastRecordMs > nowMs() || wallClockMs - nowMs() >= tickMs) {
             nowMs.set(Math.max(nowMs(), wallClockMs));
         }
     }

@@ -2,27 +2,19 @@ package dev.millrace.sql.planner;
 
 import static dev.millrace.sql.planner.RandomTables.FEW_ROWS;
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.millrace.sql.expression.TextForms;
 import dev.millrace.sql.plan.QueryPlan;
-import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.SqlException;
-import dev.millrace.sql.plan.SqlType;
-import dev.millrace.sql.plan.Table;
 import dev.millrace.testing.Sample;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,14 +30,12 @@ class RandomQueriesTest {
     private static final int COMMITS = 8;
 
     private static Postgres postgres;
+    private static Oracle oracle;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         postgres = new Postgres(folder);
-        postgres.peer.execute(RandomTables.creation());
-        postgres.peer.execute(
-                "CREATE FUNCTION public.now() RETURNS timestamptz STABLE LANGUAGE sql AS $$ SELECT current_setting('test.now')::timestamptz $$;"
-                        + "SET search_path = public, pg_catalog; SET timezone = 'UTC'");
+        oracle = Oracle.on(postgres);
     }
 
     @AfterAll
@@ -133,9 +123,9 @@ class RandomQueriesTest {
                 Instant later = commit == 0
                         ? Instant.parse("2024-02-27T00:00:00Z")
                         : now.plus(Duration.ofHours(12L * random.nextInt(4)));
-                query.driver.advanceWallClockTime(Duration.between(now, later));
+                oracle.advance(query, now, later);
                 now = later;
-                postgres.peer.execute("SET test.now = '" + now + "'");
+
                 for (int changes = commit == 1 ? 5 * tables.rowsMax : random.nextInt(12); changes > 0; changes--) {
                     tables.change(query);
                     switch (random.nextInt(40)) {
@@ -144,50 +134,14 @@ class RandomQueriesTest {
                         default -> {}
                     }
                 }
-                query.commit();
-                if (plan.nodes().stream().anyMatch(Recursion.class::isInstance)) {
-                    query.endInput(); // A loop with an aggregate takes a commit for each level.
-                }
-                postgres.peer.execute(tables.asSql());
+                oracle.commit(query, plan, tables);
                 for (QueryPlan.View view : plan.views()) {
-                    assertEqual(view.result(), query.rows(view.result().name()));
+                    String name = view.result().name();
+                    oracle.assertEqual(view.result(), query.rows(name), "TABLE " + name);
                 }
             }
             // Fails for a row that is still held as bad.
             query.endInput();
         }
-    }
-
-    private static void assertEqual(Table view, List<List<Object>> rows) throws SQLException {
-        IntFunction<SqlType> type = at -> view.columns().get(at).type();
-        List<List<String>> own = rows.stream()
-                .map(row -> IntStream.range(0, row.size())
-                        .mapToObj(at -> row.get(at) == null ? null : text(row.get(at), type.apply(at)))
-                        .toList())
-                .toList();
-        assertThat(sorted(own)).as(view.name()).isEqualTo(sorted(postgres.peer.rows("TABLE " + view.name())));
-    }
-
-    private static String text(Object value, SqlType type) {
-        if (value instanceof BigDecimal number && type.scale() != SqlType.ANY_SCALE) {
-            assertThat(number).hasScaleOf(type.scale());
-            assertThat(type.precision() == 0 || number.precision() <= type.precision())
-                    .as("%s fits %s", number, type)
-                    .isTrue();
-        }
-        return TextForms.write(value, type);
-    }
-
-    /** Either database may show any of several equal numbers, such as 1.0 and 1.00, or 0 and -0. */
-    private static List<String> sorted(List<List<String>> rows) {
-        return rows.stream()
-                .map(row -> row.stream()
-                        .map(text -> text != null && text.matches("-?\\d+\\.\\d+|-0")
-                                ? new BigDecimal(text).stripTrailingZeros().toPlainString()
-                                : text)
-                        .toList()
-                        .toString())
-                .sorted()
-                .toList();
     }
 }

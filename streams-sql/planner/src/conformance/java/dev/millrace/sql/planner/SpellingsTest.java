@@ -1,19 +1,15 @@
 package dev.millrace.sql.planner;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.millrace.sql.expression.TextForms;
-import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.testing.Sample;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
+import java.time.Instant;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -30,11 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SpellingsTest {
 
     private static Postgres postgres;
+    private static Oracle oracle;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         postgres = new Postgres(folder);
-        postgres.peer.execute(RandomTables.creation());
+        oracle = Oracle.on(postgres);
     }
 
     @AfterAll
@@ -69,39 +66,21 @@ class SpellingsTest {
                         && e.getMessage().startsWith("the query is too large"),
                 "the query as it was drawn exceeds the limit of operators");
         for (String printed : postgres.printed(sql)) {
-            compare(printed);
+            compare(printed.replace("public.now()", "now()")); // The oracle's own clock.
         }
     }
 
     private static void compare(String sql) throws SQLException {
         var tables = new RandomTables(new Random(1));
         QueryPlan plan = RandomTables.TABLES.plan(sql);
-        List<Column> columns = plan.views().get(0).result().columns();
+
         try (var query = new QueryDriver(plan)) {
             for (int change = 0; change < 60; change++) {
                 tables.change(query);
             }
-            query.commit();
-            postgres.peer.execute(tables.asSql());
-
-            Stream<List<String>> own = query.rows(Tables.RESULT).stream().map(row -> IntStream.range(0, row.size())
-                    .mapToObj(at -> row.get(at) == null
-                            ? null
-                            : TextForms.write(row.get(at), columns.get(at).type()))
-                    .toList());
-            assertThat(sorted(own)).as(sql).isEqualTo(sorted(postgres.peer.rows(sql).stream()));
+            oracle.advance(query, Instant.EPOCH, Instant.parse("2024-03-01T00:00:00Z"));
+            oracle.commit(query, plan, tables);
+            oracle.assertEqual(plan.views().get(0).result(), query.rows(Tables.RESULT), sql);
         }
-    }
-
-    /** Either database may show any of several equal numbers, such as 1.0 and 1.00, or 0 and -0. */
-    private static List<String> sorted(Stream<List<String>> rows) {
-        return rows.map(row -> row.stream()
-                        .map(text -> text != null && text.matches("-?\\d+\\.\\d+|-0")
-                                ? new BigDecimal(text).stripTrailingZeros().toPlainString()
-                                : text)
-                        .toList()
-                        .toString())
-                .sorted()
-                .toList();
     }
 }

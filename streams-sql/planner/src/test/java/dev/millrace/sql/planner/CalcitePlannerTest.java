@@ -102,4 +102,11 @@ class CalcitePlannerTest {
         assertThat(TABLES.plan("SELECT\u00a0id\u202fFROM orders")).isEqualTo(TABLES.plan("SELECT id FROM orders"));
         assertThat(TABLES.plan("SELECT 'a\u00a0b' FROM orders")).isNotEqualTo(TABLES.plan("SELECT 'a b' FROM orders"));
     }
+
+    @Test
+    void a_document_keeps_the_key_that_it_is_grouped_by() {
+        QueryPlan plan = TABLES.plan("SELECT o.id, jsonb_build_object('who', o.customer, 'lines', jsonb_agg(l.item)) "
+                + "FROM orders o LEFT JOIN order_lines l ON l.order_id = o.id GROUP BY o.id");
+        assertThat(plan.views().get(0).result().key()).containsExactly("id");
+    }
 }

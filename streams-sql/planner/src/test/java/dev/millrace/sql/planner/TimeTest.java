@@ -7,11 +7,13 @@ import static dev.millrace.sql.planner.TimedQueries.tumble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.planner.TimedQueries.Event;
 import dev.millrace.sql.planner.TimedQueries.Pair;
 import dev.millrace.sql.translate.Explanation;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -104,7 +106,7 @@ class TimeTest {
     @Test
     void a_clock_that_is_hours_ahead_makes_no_other_event_late() {
         try (var query = new QueryDriver(plan(SUMS, GRACE_MS, 1, false))) {
-            for (long second : List.of(1L, 9 * 3_600L, 2L, 13L)) {
+            for (long second : List.of(1L, 9 * 3_600L, 65L, 2L, 13L)) {
                 query.put(
                         "clicks",
                         second,
@@ -211,6 +213,34 @@ class TimeTest {
             query.driver.advanceWallClockTime(Duration.ofMinutes(1));
 
             assertThatThrownBy(query::commit).hasMessageContaining("zero");
+        }
+    }
+
+    @Test
+    void on_idle_input_a_local_time_goes_on_from_its_last_event() {
+        QueryPlan plan = new Tables()
+                .with("t", "at timestamp", false)
+                .plan(
+                        "SELECT count(*) FROM TUMBLE(TABLE t, DESCRIPTOR(at), interval '1 minute') GROUP BY window_end",
+                        0L,
+                        1);
+        for (int hours : List.of(-5, 9)) {
+            try (var query = new QueryDriver(plan, Map.of(), 1, Duration.ofSeconds(5))) {
+                query.driver.advanceWallClockTime(Duration.between(Instant.EPOCH, START));
+                for (int pause : List.of(10, 61)) {
+                    assertThat(query.rows("result")).isEmpty();
+                    query.put(
+                            "t",
+                            1L,
+                            Map.of(
+                                    "at",
+                                    START.atOffset(ZoneOffset.ofHours(hours)).toLocalDateTime()));
+                    query.commit();
+                    query.driver.advanceWallClockTime(Duration.ofSeconds(pause));
+                    query.commit();
+                }
+                assertThat(query.rows("result")).containsExactly(List.of(2L));
+            }
         }
     }
 }

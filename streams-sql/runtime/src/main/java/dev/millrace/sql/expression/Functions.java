@@ -35,7 +35,7 @@ public final class Functions {
                     .split(" "));
     private static final Set<String> SETS =
             Set.of(("json_array_elements jsonb_array_elements json_array_elements_text jsonb_array_elements_text "
-                            + "regexp_matches regexp_split_to_table string_to_table generate_series")
+                            + "json_each jsonb_each json_each_text jsonb_each_text regexp_matches regexp_split_to_table string_to_table generate_series")
                     .split(" "));
 
     private Functions() {}
@@ -86,6 +86,10 @@ public final class Functions {
                 resolve(
                         name,
                         arguments.size() == 1 ? List.of(cast(Now.CALL, type("date")), arguments.get(0)) : arguments);
+            case "||", "-" ->
+                resolve(
+                        editsJson(name, arguments) ? name.equals("-") ? "jsonb_delete" : "jsonb_concat" : name,
+                        arguments);
             case "nullif" -> nullIf(arguments);
             case "in" -> in(arguments.get(0), arguments.subList(1, arguments.size()));
             case "case" -> caseOf(arguments);
@@ -205,6 +209,15 @@ public final class Functions {
             all.set(0, resolve("jsonb", List.of(all.get(0))));
         }
         return Overloads.call(name, all);
+    }
+
+    /** As overloads, these would also take any text for JSON. */
+    private static boolean editsJson(String operator, List<Expression> arguments) {
+        return arguments.size() == 2
+                && arguments.get(0).type().kind() == ValueType.JSON
+                && (operator.equals("-")
+                        || Types.isUnknown(arguments.get(1))
+                        || arguments.get(1).type().kind() == ValueType.JSON);
     }
 
     private static Expression nullTest(String test, Expression value) {

@@ -18,7 +18,8 @@ final class JsonFunctions {
     static final String NAMES = """
             ->, ->>, #>, #>>, ?, @>, <@, jsonb, json_value, json_typeof, jsonb_typeof, json_array_length, jsonb_array_length,
             json_extract_path, jsonb_extract_path, json_extract_path_text, jsonb_extract_path_text,
-            json_array_elements, jsonb_array_elements, json_array_elements_text, jsonb_array_elements_text""";
+            json_array_elements, jsonb_array_elements, json_array_elements_text, jsonb_array_elements_text,
+            json_each, jsonb_each, json_each_text, jsonb_each_text, jsonb_concat, jsonb_delete, jsonb_strip_nulls""";
 
     private static final Pattern POSITION = Pattern.compile("[-+]?\\d{1,10}");
     private static final Pattern STEP =
@@ -50,6 +51,15 @@ final class JsonFunctions {
                 is.one("json: int", (String json) -> elements(json).size());
             case "json_array_elements" -> is.one("json: json[]", JsonFunctions::elements);
             case "json_array_elements_text" -> is.one("json: text[]", JsonFunctions::texts);
+            case "json_each" ->
+                is.one("json: json[]", (String json) -> JsonEdits.pairs(json, value -> value))
+                        .typed(JsonEdits::typeOfPairs);
+            case "json_each_text" ->
+                is.one("json: text[]", (String json) -> JsonEdits.pairs(json, JsonText::unquoted))
+                        .typed(JsonEdits::typeOfPairs);
+            case "json_concat" -> is.two("json, json: json", JsonEdits::concat);
+            case "json_delete" -> is.two("json, text: json", JsonEdits::without);
+            case "json_strip_nulls" -> is.one("json: json", JsonEdits::withoutNulls);
             default -> throw new AssertionError(name);
         }
     }

@@ -2,6 +2,7 @@ package dev.millrace.sql.translate;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
@@ -93,6 +94,11 @@ final class EventTimes {
     @Nullable
     Expression of(Table table) {
         return byTopic.get(table.topic());
+    }
+
+    /** Returns whether some event time has no zone. */
+    boolean areLocal() {
+        return byTopic.values().stream().anyMatch(time -> time.type().kind() != ValueType.TIMESTAMP);
     }
 
     /** Returns whether a table is read before the events, and has no part in their watermark. */

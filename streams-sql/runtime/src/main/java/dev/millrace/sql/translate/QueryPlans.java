@@ -2,6 +2,7 @@ package dev.millrace.sql.translate;
 
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Query;
@@ -65,11 +66,18 @@ public final class QueryPlans {
 
     private static List<String> keyOf(Node root) {
         List<Column> columns = root.columns();
-        return UniqueKeys.of(root).stream()
-                .limit(1)
-                .flatMap(List::stream)
-                .map(column -> columns.get(column).name())
-                .toList();
+        // Other results have had row ids since the first release with SQL, and their targets have a column for those.
+        boolean isDocument = root instanceof Node.Project project
+                && project.values().stream()
+                        .anyMatch(value -> value instanceof Expression.Call call
+                                && call.function().matches("jsonb?_(build_.*|concat|delete|strip_nulls)|.*to_jsonb?"));
+        List<List<Integer>> keys = UniqueKeys.of(root);
+        return (keys.isEmpty() && isDocument ? UniqueKeys.withShortGroups(root) : keys)
+                .stream()
+                        .limit(1)
+                        .flatMap(List::stream)
+                        .map(column -> columns.get(column).name())
+                        .toList();
     }
 
     private static void check(Node node, Changes changes) {

@@ -40,8 +40,6 @@ final class ScanTranslator {
     /** A time this far after its record was written is wrong in any zone. It would close all windows. */
     private static final long AHEAD_MS_MAX = Duration.ofDays(1).toMillis();
 
-    private static final long SKEW_MS_MAX = Duration.ofMinutes(1).toMillis();
-
     private final Translation translation;
     private final Map<Table, Relation> byTable = new LinkedHashMap<>();
 
@@ -122,8 +120,7 @@ final class ScanTranslator {
             if (aheadMs > AHEAD_MS_MAX) {
                 return reachedMs;
             }
-            boolean isSkewed = value instanceof Instant
-                    && aheadMs > Math.max(SKEW_MS_MAX, requireNonNull(translation.times.graceMs()));
+            boolean isSkewed = value instanceof Instant && aheadMs > requireNonNull(translation.times.graceMs());
             return isSkewed ? record.timestamp() - aheadMs : timeMs;
         } catch (UnfitValueException reportedByItsOperator) {
             return reachedMs;

@@ -58,7 +58,8 @@ final class Translation {
 
     /** Returns the state of a node that may expire. */
     RelationStep.State state(String kind, Node node) {
-        return RelationStep.State.named(next(kind), times.expires(node) ? times.graceMs() : null);
+        return RelationStep.State.named(next(kind), times.expires(node) ? times.graceMs() : null)
+                .withLocalTime(times.areLocal());
     }
 
     private String next(String kind) {

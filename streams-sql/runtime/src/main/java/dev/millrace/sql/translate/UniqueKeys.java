@@ -18,10 +18,23 @@ final class UniqueKeys {
 
     private static final int KEYS_MAX = 8;
 
-    private UniqueKeys() {}
+    private final boolean shortensGroups;
+
+    private UniqueKeys(boolean shortensGroups) {
+        this.shortensGroups = shortensGroups;
+    }
 
     /** Returns the keys, the best first. */
     static List<List<Integer>> of(Node node) {
+        return new UniqueKeys(false).keysOf(node);
+    }
+
+    /** Returns keys without the grouped columns that a table's key determines. They are the second choice, since targets have the longer ones. */
+    static List<List<Integer>> withShortGroups(Node node) {
+        return new UniqueKeys(true).keysOf(node);
+    }
+
+    private List<List<Integer>> keysOf(Node node) {
         return derive(node)
                 .map(key -> key.stream().distinct().sorted().toList())
                 .distinct()
@@ -29,7 +42,7 @@ final class UniqueKeys {
                 .toList();
     }
 
-    private static Stream<List<Integer>> derive(Node node) {
+    private Stream<List<Integer>> derive(Node node) {
         if (node instanceof Node.Scan scan) {
             List<String> names = scan.columns().stream().map(Column::name).toList();
             List<String> key = scan.table().key();
@@ -39,8 +52,10 @@ final class UniqueKeys {
         } else if (node instanceof Node.Values values) {
             return values.rows().size() > 1 ? Stream.of() : Stream.of(List.of());
         } else if (node instanceof Aggregate aggregate) {
-            return Stream.of(
-                    IntStream.range(0, aggregate.groups().size()).boxed().toList());
+            return Stream.of(IntStream.range(0, aggregate.groups().size())
+                    .filter(at -> !shortensGroups || !isDetermined(aggregate, at))
+                    .boxed()
+                    .toList());
         } else if (node instanceof Join join) {
             return ofJoin(join);
         } else if (node instanceof Recursion recursion) {
@@ -52,7 +67,34 @@ final class UniqueKeys {
                             .toList())
                     : Stream.of();
         }
-        return node instanceof Node.Unary unary ? ofUnary(unary, of(unary.input()).stream()) : Stream.of();
+        return node instanceof Node.Unary unary ? ofUnary(unary, keysOf(unary.input()).stream()) : Stream.of();
+    }
+
+    private static boolean isDetermined(Aggregate aggregate, int group) {
+        ColumnOrigin origin = ColumnOrigin.of(aggregate, group);
+        List<Integer> others = IntStream.range(0, aggregate.groups().size())
+                .mapToObj(at -> ColumnOrigin.of(aggregate, at))
+                .filter(other -> other.sides().equals(origin.sides())
+                        && other.node().equals(origin.node())
+                        && other.column() != origin.column())
+                .map(ColumnOrigin::column)
+                .toList();
+        return origin.node() instanceof Node.Scan
+                && of(origin.node()).stream().anyMatch(others::containsAll)
+                && isFromPresentRow(new ColumnOrigin(aggregate, group, "", false));
+    }
+
+    /** An outer join makes up rows of nulls, and a lookup keeps earlier rows. */
+    private static boolean isFromPresentRow(ColumnOrigin column) {
+        if (column.node() instanceof Join join) {
+            boolean isLeft = column.column() < join.left().columns().size();
+            if (join.kind() == Join.Kind.FULL
+                    || (isLeft ? join.kind() == Join.Kind.RIGHT : join.kind() == Join.Kind.LEFT || join.lookup())) {
+                return false;
+            }
+        }
+        ColumnOrigin input = column.inInput();
+        return input == null || isFromPresentRow(input);
     }
 
     private static Stream<List<Integer>> ofUnary(Node.Unary node, Stream<List<Integer>> keys) {
@@ -91,15 +133,15 @@ final class UniqueKeys {
         return twin;
     }
 
-    private static Stream<List<Integer>> ofJoin(Join join) {
-        List<List<Integer>> left = of(join.left());
+    private Stream<List<Integer>> ofJoin(Join join) {
+        List<List<Integer>> left = keysOf(join.left());
         if (join.kind() == Join.Kind.SEMI || join.kind() == Join.Kind.ANTI) {
             return left.stream();
         } else if (join.kind() == Join.Kind.FULL) {
             return Stream.of(); // A row of nulls on each side would have the same key.
         }
         int width = join.left().columns().size();
-        List<List<Integer>> right = of(join.right()).stream()
+        List<List<Integer>> right = keysOf(join.right()).stream()
                 .map(key -> key.stream().map(column -> width + column).toList())
                 .toList();
         List<Integer> matched = join.keys().stream()

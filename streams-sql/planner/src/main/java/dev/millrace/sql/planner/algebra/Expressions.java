@@ -125,6 +125,11 @@ public final class Expressions {
                 && type.members().stream().allMatch(member -> isKey(member.type()));
     }
 
+    /** Returns whether a value sorts here as it does in its database. */
+    public static boolean isSortable(Expression value) {
+        return isKey(value.type()) && value.type().foreign() == null;
+    }
+
     public static <T extends Expression> T requireKey(T value, String use) {
         if (!isKey(value.type())) {
             throw new SqlException(use + " can't compare values of type " + ExpressionText.of(value.type())

@@ -33,9 +33,11 @@ record AggregateCalls(
     static final List<String> NAMES = List.of("""
             count sum avg min max bool_and bool_or every string_agg stddev stddev_samp stddev_pop variance var_samp var_pop
             corr covar_pop covar_samp percentile_cont percentile_disc mode array_agg json_agg jsonb_agg json_object_agg jsonb_object_agg
+            any_value regr_count regr_avgx regr_avgy regr_sxx regr_syy regr_sxy regr_slope regr_intercept regr_r2
             """.split("\\s"));
 
-    static Expression bind(Block block, Term term, Function<Measure, Reference> results) {
+    /** @param ties orders a list where its own order does not */
+    static Expression bind(Block block, Term term, List<Order> ties, Function<Measure, Reference> results) {
         Term call = term.is("FILTER") ? term.operand(0) : term;
         Expression filter = term.is("FILTER") ? block.condition(term.operand(1)) : null;
         String name = call.function();
@@ -45,7 +47,7 @@ record AggregateCalls(
         List<Term> arguments = map(
                 only(call.operands(), operand -> !operand.is("SORTED")),
                 operand -> operand.is("DISTINCT") ? operand.operand(0) : operand);
-        int expected = name.equals("mode") ? 0 : name.matches("string_agg|corr|covar.*|.*object_agg") ? 2 : 1;
+        int expected = name.equals("mode") ? 0 : name.matches("string_agg|regr.*|corr|covar.*|.*object_agg") ? 2 : 1;
         if (arguments.size() != expected) {
             throw new SqlException(name + "() has " + arguments.size() + " arguments: give it "
                     + (name.equals("string_agg")
@@ -55,18 +57,19 @@ record AggregateCalls(
         List<Term> order =
                 call.operands().size() > expected ? call.operand(expected).operands() : List.of();
         return new AggregateCalls(block, expected > 0 && call.operand(0).is("DISTINCT"), filter, results)
-                .bind(name, arguments, order);
+                .bind(name, arguments, order, ties);
     }
 
-    private Expression bind(String name, List<Term> arguments, List<Term> order) {
+    private Expression bind(String name, List<Term> arguments, List<Term> order, List<Order> ties) {
         if (name.endsWith("_agg")) {
             List<Expression> values = map(arguments, block::value);
-            return new ListAggregates(this, orderOf(order)).bind(name, values);
+            return new ListAggregates(this, distinct ? orderOf(order) : Expressions.concat(orderOf(order), ties))
+                    .bind(name, values);
         } else if (name.matches("percentile.*|mode")) {
             return ofOrderedSet(name, arguments, orderOf(order));
         } else if (!order.isEmpty()) {
             throw new SqlException(name + "() has no order: remove WITHIN GROUP");
-        } else if (name.matches("stddev.*|var.*|corr|covar.*")) {
+        } else if (name.matches("stddev.*|var.*|corr|covar.*|regr.*")) {
             return new Statistics(this).bind(name, map(arguments, argument -> number(name, argument)));
         }
         Term argument = arguments.get(0);
@@ -80,7 +83,7 @@ record AggregateCalls(
             case "sum" -> measure(Aggregate.Kind.SUM, number(name, argument));
             case "avg" -> average(number(name, argument));
             case "max" -> measure(Aggregate.Kind.MAX, requireOrder(value(argument), name));
-            case "min" -> measure(Aggregate.Kind.MIN, requireOrder(value(argument), name));
+            case "min", "any_value" -> measure(Aggregate.Kind.MIN, requireOrder(value(argument), name));
             case "bool_or" -> measure(Aggregate.Kind.MAX, block.condition(argument));
             default -> measure(Aggregate.Kind.MIN, block.condition(argument));
         };

@@ -17,6 +17,7 @@ import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Measure;
 import dev.millrace.sql.planner.algebra.Relation;
 import dev.millrace.sql.planner.algebra.Relation.Grouped;
+import dev.millrace.sql.planner.algebra.Relation.Order;
 import dev.millrace.sql.planner.algebra.Variables;
 import dev.millrace.sql.planner.syntax.Term;
 import java.util.ArrayList;
@@ -67,11 +68,12 @@ final class Aggregates {
     /** Binds aggregates of whole partitions. Each row of the block is joined with those of its partition. */
     static void over(Block block, List<Term> calls, Function<Term, List<Term>> partitionOf) {
         Map<List<Expression>, Aggregates> partitions = new LinkedHashMap<>();
+        List<Order> ties = ListAggregates.tiesOf(block, map(calls, over -> over.operand(0)));
         for (Term over : calls) {
             Aggregates partition = partitions.computeIfAbsent(
                     map(partitionOf.apply(over), term -> block.key(term, "PARTITION BY")),
                     same -> new Aggregates(block));
-            block.bound.put(over, Block.at(over.line(), () -> partition.bind(over.operand(0))));
+            block.bound.put(over, Block.at(over.line(), () -> partition.bind(over.operand(0), ties)));
         }
         Relation rows = block.relation;
         partitions.forEach((keys, partition) -> partition.join(rows, keys));
@@ -90,8 +92,10 @@ final class Aggregates {
     /** @param leaves of the terms that are computed for each group */
     void group(GroupingSets sets, List<Term> leaves) {
         List<Expression> values = sets.common();
+        List<Order> ties = ListAggregates.tiesOf(block, leaves);
         for (Term term : only(leaves, Aggregates::isAggregate)) {
-            block.bound.put(term, Block.at(term.line(), () -> term.is("grouping") ? sets.grouping(term) : bind(term)));
+            block.bound.put(
+                    term, Block.at(term.line(), () -> term.is("grouping") ? sets.grouping(term) : bind(term, ties)));
         }
         // The key of a table determines its other columns.
         List<Field> determined = only(
@@ -133,8 +137,8 @@ final class Aggregates {
                         .noneMatch(column -> column.name().equalsIgnoreCase(name.last()));
     }
 
-    private Expression bind(Term term) {
-        return AggregateCalls.bind(block, term, this::measure);
+    private Expression bind(Term term, List<Order> ties) {
+        return AggregateCalls.bind(block, term, ties, this::measure);
     }
 
     private Reference measure(Measure measure) {

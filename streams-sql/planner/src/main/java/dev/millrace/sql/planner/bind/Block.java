@@ -26,9 +26,12 @@ import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Measure;
 import dev.millrace.sql.planner.algebra.Relation;
 import dev.millrace.sql.planner.algebra.Relation.Grouped;
+import dev.millrace.sql.planner.algebra.Relation.Order;
 import dev.millrace.sql.planner.algebra.Variables;
 import dev.millrace.sql.planner.syntax.Term;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The relation of one SELECT while it is built. Binding an expression adds its subqueries and rankings to it. */
 final class Block {
@@ -44,6 +48,12 @@ final class Block {
     final Queries queries;
     Relation relation;
     Scope scope;
+
+    /** The order in which the rows come from a subquery. */
+    List<Order> order = List.of();
+
+    /** The conditions of AND, OR and CASE under which the present term is needed. */
+    private List<Expression> guards = List.of();
 
     /** Terms that are bound already, such as aggregates. */
     final IdentityHashMap<Term, Expression> bound = new IdentityHashMap<>();
@@ -116,6 +126,7 @@ final class Block {
         groups.putAll(columns);
         groups.keySet().removeIf(Expressions::isConstant);
         relation = grouped;
+        order = List.of();
     }
 
     /** Gives columns of the input a value for each group. */
@@ -146,7 +157,44 @@ final class Block {
         Rows rows = queries.bind(subquery.query(), scope);
         requireGrouped(concat(rows.relation().free(), references(rows.values())), term);
         columnNames.put(term, rows.names().get(0));
-        return rows;
+        return guards.isEmpty() ? rows : new Rows(guarded(rows.relation()), rows.fields());
+    }
+
+    /** A subquery is computed for all rows. An array that it makes of the outer row must not fail for those that don't need it. */
+    private Relation guarded(Relation subquery) {
+        if (subquery instanceof Relation.Unnested set
+                && Evaluators.mayFail(set.expressions().get(0))
+                && !Collections.disjoint(references(set.expressions()), relation.outputs())) {
+            Expression array = call(
+                    "case",
+                    replace(Expressions.and(guards), groups),
+                    set.expressions().get(0));
+            return new Relation.Unnested(guarded(set.input()), List.of(array), set.outer(), set.added());
+        }
+        return subquery.mapInputs(this::guarded);
+    }
+
+    private List<Expression> operandsOf(Term term) {
+        List<Expression> outer = guards;
+        List<Expression> operands = new ArrayList<>();
+        for (Term operand : term.operands()) {
+            guards = operand.hasSubquery() ? concat(outer, guardsAfter(term, operands)) : outer;
+            operands.add(bind(operand));
+        }
+        guards = outer;
+        return operands;
+    }
+
+    private static List<Expression> guardsAfter(Term term, List<Expression> earlier) {
+        return switch (term.function()) {
+            case "and" -> map(earlier, test -> call("is not false", test));
+            case "or" -> map(earlier, test -> call("is not true", test));
+            case "case" ->
+                IntStream.iterate(0, at -> at < earlier.size(), at -> at + 2)
+                        .mapToObj(at -> call(at == earlier.size() - 1 ? "is true" : "is not true", earlier.get(at)))
+                        .toList();
+            default -> List.of();
+        };
     }
 
     private void requireGrouped(Collection<Reference> used, Term term) {
@@ -205,7 +253,6 @@ final class Block {
             return Functions.call(overloads, map(term.operands(), this::bind));
         }
         Unsupported.refuse(term.function());
-        List<Expression> operands = map(term.operands(), this::bind);
-        return Functions.call(term.function(), operands);
+        return Functions.call(term.function(), operandsOf(term));
     }
 }

@@ -20,6 +20,7 @@ import dev.millrace.sql.planner.algebra.Variables;
 import dev.millrace.sql.planner.syntax.Term;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +64,20 @@ final class GroupingSets {
     /** Spells out the sets of some items of GROUP BY. */
     static List<List<Term>> expand(List<Term> items) {
         return product(map(items, GroupingSets::setsOf));
+    }
+
+    /** Returns the columns of a block. If a subquery has one value twice, a set may lack only one of them, so each gets a variable. */
+    static List<Field> withOwnVariables(Block block) {
+        Set<List<Object>> seen = new HashSet<>();
+        return map(block.scope.fields(), field -> {
+            if (seen.add(List.of(field.table(), field.value()))) {
+                return field;
+            }
+            Reference own =
+                    block.queries.variables.create(field.name(), field.value().type());
+            block.relation = block.relation.extend(Map.of(own, field.value()));
+            return field.with(own);
+        });
     }
 
     private static List<List<Term>> setsOf(Term item) {

@@ -3,6 +3,8 @@ package dev.millrace.sql.planner.bind;
 import static dev.millrace.sql.planner.algebra.Expressions.call;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
+import static dev.millrace.sql.planner.algebra.Expressions.only;
+import static dev.millrace.sql.planner.algebra.Expressions.references;
 
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.Functions;
@@ -13,12 +15,33 @@ import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Relation.Order;
+import dev.millrace.sql.planner.syntax.Term;
 import java.util.List;
 
 /** Binds the aggregates that list a group's values. The engine joins their texts, of which an array or a JSON value is then read. */
 record ListAggregates(AggregateCalls calls, List<Order> order) {
 
     private static final SqlType TEXT = SqlType.of(ValueType.STRING);
+
+    /** Returns one order for the lists among some aggregates, so that their elements line up: that of the input, and then by their columns. */
+    static List<Order> tiesOf(Block block, List<Term> aggregates) {
+        List<Term> lists =
+                only(map(aggregates, term -> term.is("FILTER") ? term.operand(0) : term), term -> term.function()
+                        .endsWith("_agg"));
+        List<Term> names = lists.size() < 2
+                ? List.of()
+                : lists.stream()
+                        .flatMap(list -> list.find(Term.Name.class::isInstance).stream())
+                        .toList();
+        return concat(
+                block.order,
+                map(
+                        references(map(names, block::value)),
+                        column -> new Order(
+                                Expressions.isSortable(column) ? column : Casts.of(call("to_jsonb", column), "text"),
+                                false,
+                                false)));
+    }
 
     Expression bind(String name, List<Expression> values) {
         if (calls.distinct() && !values.containsAll(map(order, Order::value))) {
@@ -33,9 +56,7 @@ record ListAggregates(AggregateCalls calls, List<Order> order) {
             return joined(value, values.get(1), "");
         }
         // Their texts would put 10 before 9.
-        var sorted = order.isEmpty()
-                        && Expressions.isKey(value.type())
-                        && value.type().foreign() == null
+        var sorted = order.isEmpty() && Expressions.isSortable(value)
                 ? new ListAggregates(calls, List.of(new Order(value, false, false)))
                 : this;
         return name.equals("array_agg")

@@ -169,7 +169,7 @@ public final class Queries {
                 if (!used.add(name)) {
                     variables.share(rows.relation());
                 }
-                return new SetOperations(this, outer).union(List.of(rows)).as(name, List.of());
+                return new SetOperations(this, outer).renamed(rows).as(name, List.of());
             });
         }
         return scope;

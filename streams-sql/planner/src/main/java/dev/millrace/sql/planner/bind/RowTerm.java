@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner.bind;
 
+import dev.millrace.sql.expression.Now;
 import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
@@ -67,14 +68,9 @@ public record RowTerm(Term term) implements RowExpression {
         Rows none = queries.read(new Node.Values(List.of(), List.of()));
         var block = new Block(queries, none.relation(), Scope.EMPTY.inner(fields));
         Expression value = isCondition ? block.condition(term) : block.value(term);
-        if (readsClock(value)) {
+        if (Now.isReadBy(value)) {
             throw new SqlException("now() changes while the row stays the same: write a date, or a job with sql");
         }
         return value;
-    }
-
-    private static boolean readsClock(Expression value) {
-        return value instanceof Expression.Call call
-                && (call.function().equals("now") || call.arguments().stream().anyMatch(RowTerm::readsClock));
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.planner.algebra.Relation;
+import dev.millrace.sql.planner.algebra.Relation.Order;
 import dev.millrace.sql.planner.algebra.Variables;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -16,8 +17,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** A query or a part of FROM: a relation, and the named values of each of its rows. */
-record Rows(Relation relation, List<Field> fields) {
+/** A query or a part of FROM: a relation, and the named values of each of its rows.
+ *
+ * @param order that of a subquery's ORDER BY, for the lists and numbers of the query around it
+ */
+record Rows(Relation relation, List<Field> fields, List<Order> order) {
+
+    Rows(Relation relation, List<Field> fields) {
+        this(relation, fields, List.of());
+    }
+
+    Rows orderedBy(List<Order> other) {
+        return new Rows(relation, fields, other);
+    }
 
     static Rows of(Relation relation, List<String> names, List<? extends Expression> values) {
         return new Rows(
@@ -50,7 +62,7 @@ record Rows(Relation relation, List<Field> fields) {
                         ? field
                         : field.with(added.computeIfAbsent(
                                 field.value(), value -> variables.create(field.name(), value.type()))));
-        return new Rows(relation.extend(zip(List.copyOf(added.values()), List.copyOf(added.keySet()))), columns);
+        return new Rows(relation.extend(zip(List.copyOf(added.values()), List.copyOf(added.keySet()))), columns, order);
     }
 
     /** Names the table and its first columns. */
@@ -69,6 +81,7 @@ record Rows(Relation relation, List<Field> fields) {
                                 given.hasNext() ? given.next() : field.name(),
                                 field.value(),
                                 false,
-                                field.key())));
+                                field.key())),
+                order);
     }
 }

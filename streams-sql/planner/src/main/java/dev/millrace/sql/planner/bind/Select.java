@@ -11,6 +11,7 @@ import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlException;
+import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Relation;
 import dev.millrace.sql.planner.algebra.Relation.Order;
 import dev.millrace.sql.planner.syntax.Term;
@@ -40,6 +41,7 @@ final class Select {
     /** @param tail ORDER BY and LIMIT */
     Select(Queries queries, Rows from, Scope outer, @Nullable SqlOrderBy tail) {
         this.block = new Block(queries, from.relation(), outer.inner(from.fields()));
+        block.order = from.order();
         this.outer = outer;
         this.rankings = new Rankings(block);
         this.tail = tail;
@@ -48,6 +50,10 @@ final class Select {
 
     Rows bind(SqlSelect select) {
         block.filter(Terms.of(select.getWhere()));
+        List<List<Term>> writtenSets = GroupingSets.expand(Terms.all(select.getGroup()));
+        if (writtenSets.size() > 1) {
+            block.scope = outer.inner(GroupingSets.withOwnVariables(block));
+        }
         Terms.all(select.getSelectList()).forEach(this::addItem);
         if (items.isEmpty()) {
             throw new SqlException("* has no columns: add FROM and a table");
@@ -64,8 +70,7 @@ final class Select {
         if (select.getGroup() != null
                 || select.getHaving() != null
                 || leaves.stream().anyMatch(Aggregates::isAggregate)) {
-            List<List<Term>> sets =
-                    map(GroupingSets.expand(Terms.all(select.getGroup())), set -> map(set, this::groupOf));
+            List<List<Term>> sets = map(writtenSets, set -> map(set, this::groupOf));
             sets.forEach(this::unnest);
             new Aggregates(block).group(new GroupingSets(block, sets), leaves);
             block.filter(having);
@@ -94,6 +99,7 @@ final class Select {
                         distinct
                                 ? selectedValue(Rankings.valueOf(item), fields)
                                 : sortValue(Rankings.valueOf(item), fields)));
+        order = order.isEmpty() && !distinct ? block.order : order;
         if (!distinctOn.isEmpty()) {
             rankings.keep(
                     map(distinctOn, term -> requireKey(sortValue(term, fields), "DISTINCT ON")),
@@ -118,10 +124,14 @@ final class Select {
             rankings.limit(order, tail);
         }
         if (isShown) {
-            order.forEach(by -> Block.at(orderBy.get(0).line(), () -> requireOrder(by.value(), "ORDER BY")));
+            order.forEach(by -> Block.at(
+                    orderBy.isEmpty() ? 0 : orderBy.get(0).line(), () -> requireOrder(by.value(), "ORDER BY")));
             block.queries.shownOrder = order;
         }
-        return Rows.of(block.relation, map(fields, Field::name), values);
+        boolean keepsOrder = order.stream()
+                .allMatch(by ->
+                        Expressions.isSortable(by.value()) && Expressions.within(by.value(), block.relation.outputs()));
+        return Rows.of(block.relation, map(fields, Field::name), values).orderedBy(keepsOrder ? order : List.of());
     }
 
     private void addItem(Term term) {

@@ -20,6 +20,7 @@ import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.planner.algebra.Expressions;
 import dev.millrace.sql.planner.algebra.Measure;
 import dev.millrace.sql.planner.algebra.Relation.Grouped;
+import dev.millrace.sql.planner.algebra.Relation.Order;
 import dev.millrace.sql.planner.algebra.Relation.Source;
 import dev.millrace.sql.planner.algebra.Relation.United;
 import dev.millrace.sql.planner.syntax.Term;
@@ -127,5 +128,17 @@ record SetOperations(Queries queries, Scope scope) {
                 new United(map(inputs, Rows::relation), map(inputs, Rows::columns), outputs),
                 parts.get(0).names(),
                 outputs);
+    }
+
+    /** Returns the same rows and their order in new variables. */
+    Rows renamed(Rows rows) {
+        int width = rows.fields().size();
+        Rows all = union(List.of(new Rows(
+                rows.relation(), concat(rows.fields(), map(rows.order(), by -> new Field("order", by.value()))))));
+        Iterator<Expression> sorted = all.values().listIterator(width);
+        return new Rows(
+                all.relation(),
+                all.fields().subList(0, width),
+                map(rows.order(), by -> new Order(sorted.next(), by.descending(), by.nullsFirst())));
     }
 }

@@ -10,6 +10,7 @@ import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.SqlException;
 import java.util.List;
+import java.util.function.Function;
 
 /** Computes spreads and correlations from exact sums. With sums of floats, their differences would lose all digits. */
 record Statistics(AggregateCalls calls) {
@@ -45,13 +46,36 @@ record Statistics(AggregateCalls calls) {
 
     private Expression ofFloats(String name, Expression x, Expression y) {
         Expression count = calls.measure(Aggregate.Kind.COUNT, x);
-        if (name.equals("corr")) {
+        if (name.startsWith("regr")) {
+            return regression(name, count, /* x= */ y, /* y= */ x);
+        } else if (name.equals("corr")) {
             Expression product = call("*", moment(count, x, x), moment(count, y, y));
             return call("/", moment(count, x, y), call("nullif", call("sqrt", product), bigint(0)));
         }
         Expression divisor = call("*", Casts.of(count, "float8"), call("nullif", degrees(name, count), bigint(0)));
         Expression covariance = call("/", moment(count, x, y), divisor);
         return name.startsWith("stddev") ? call("sqrt", covariance) : covariance;
+    }
+
+    private Expression regression(String name, Expression count, Expression x, Expression y) {
+        Function<String, Expression> other = part -> regression("regr_" + part, count, x, y);
+        return switch (name) {
+            case "regr_count" -> count;
+            case "regr_avgx" -> call("/", sum(Casts.of(x, "float8")), count);
+            case "regr_avgy" -> call("/", sum(Casts.of(y, "float8")), count);
+            case "regr_sxx" -> call("/", moment(count, x, x), count);
+            case "regr_syy" -> call("/", moment(count, y, y), count);
+            case "regr_sxy" -> call("/", moment(count, x, y), count);
+            case "regr_slope" -> call("/", moment(count, x, y), call("nullif", moment(count, x, x), bigint(0)));
+            case "regr_intercept" ->
+                call("-", other.apply("avgy"), call("*", other.apply("slope"), other.apply("avgx")));
+            default -> {
+                // A horizontal line fits perfectly.
+                Expression fit =
+                        call("*", other.apply("slope"), regression("regr_slope", count, /* x= */ y, /* y= */ x));
+                yield call("case", call("<>", moment(count, x, x), bigint(0)), call("coalesce", fit, bigint(1)));
+            }
+        };
     }
 
     /** Returns the sum of the products of the deviations, times their number. It is NaN if any value is not finite. */

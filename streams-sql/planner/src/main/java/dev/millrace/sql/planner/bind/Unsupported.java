@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Refuses the calls for which there is a better hint than an unknown function. */
 final class Unsupported {
-    private static final Pattern AGGREGATE = Pattern.compile("\\w+agg|percentile_\\w*|regr_\\w*|bit_(and|or|xor)");
+    private static final Pattern AGGREGATE = Pattern.compile("\\w+agg|percentile_\\w*|bit_(and|or|xor)");
 
     private Unsupported() {}
 

@@ -89,7 +89,13 @@ final class WindowFunctions {
                 block,
                 map(window.order(), item -> Rankings.orderOf(item, block.value(Rankings.valueOf(item)))),
                 window.frame());
-        var sorting = new Sorting(groups, frame.order());
+
+        var sorting = new Sorting(
+                groups,
+                window.order().isEmpty()
+                                && ignoresTies(call, window, frame.rows().frame())
+                        ? block.order
+                        : frame.order());
         if (Aggregates.isAggregate(call)) {
             return aggregate(call, sorting, frame.rows());
         }
@@ -113,6 +119,17 @@ final class WindowFunctions {
                         ? number(sorting, kind)
                         : rankings.number(kind, groups, sorting.order, call.line());
             }
+        };
+    }
+
+    /** Without ORDER BY, all rows are ties. A call that ignores those can take the order of its input. */
+    private static boolean ignoresTies(Term call, WindowClause window, Frame frame) {
+        return switch (call.function()) {
+            case "row_number", "lag", "lead", "ntile" -> true;
+            case "rank", "dense_rank", "percent_rank", "cume_dist" -> false;
+            default ->
+                frame.equals(Frame.ofRows(frame.start(), frame.end()))
+                        || (call.is("first_value") && window.isWholePartition());
         };
     }
 
@@ -147,7 +164,7 @@ final class WindowFunctions {
             throw new SqlException(call.function()
                     + "() with DISTINCT or its own ORDER BY is not supported over a frame: use only PARTITION BY");
         }
-        return AggregateCalls.bind(block, term, measure -> {
+        return AggregateCalls.bind(block, term, List.of(), measure -> {
             Expression argument = measure.filter() == null ? measure.argument() : measure.filteredArgument();
             return add(
                     sorting,

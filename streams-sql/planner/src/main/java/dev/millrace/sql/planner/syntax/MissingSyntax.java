@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 final class MissingSyntax {
 
     private static final Pattern FUNCTIONS = Pattern.compile(
-            "xpath(_exists)?|xml(agg|concat|element|exists|forest|parse|pi|root|serialize|table)|json_(table|query|exists|object|array|objectagg|arrayagg|serialize)");
+            "xpath(_exists)?|xml(agg|concat|element|exists|forest|parse|pi|root|serialize|table)|jsonb?_(to_record(set)?|populate_record(set)?|object_keys|set|insert|path_\\w+)|json_(table|query|exists|object|array|objectagg|arrayagg|serialize)");
 
     /** Each line has a pattern of words, their name unless it is those words, and a remedy. */
     private static final List<String[]> PHRASES =
@@ -27,6 +27,12 @@ final class MissingSyntax {
             overlaps; ; compare the starts with the ends
             (i?like|!?~~?\\*?) (any|some|all); a pattern with ANY or ALL; join the tests with OR or AND
             is (not )?(json|document|normalized); ; test the text with a pattern
+            (limit|offset) \\(; a computed LIMIT or OFFSET; write a number, or filter by row_number()
+            array \\[ \\[; an array of arrays; use jsonb_build_array
+            : ?=; a named argument; give the arguments in their order
+            using [<>]; ORDER BY with USING; write ASC or DESC
+            using \\( [^)]* \\) as; an alias of USING; name the columns alone
+            as \\S+ array; ARRAY behind a type; write the type with []
             rows from; ; join the functions by their ORDINALITY
             (from|join) only; ONLY; remove it
             at local; ; write AT TIME ZONE 'UTC'
