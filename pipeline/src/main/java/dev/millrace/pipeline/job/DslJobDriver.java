@@ -5,7 +5,7 @@ import dev.millrace.streams.Topology;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.testing.TestRecord;
 import dev.millrace.streams.testing.TopologyDriver;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -16,14 +16,21 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class DslJobDriver implements JobDriver {
 
     private final TopologyDriver driver;
+    private final boolean readsClock;
+    private long nowMs;
 
     DslJobDriver(Topology topology, Map<String, Object> config) {
-        this.driver =
-                new TopologyDriver(topology, config, 1, topology.plan().readsClock() ? Instant.now() : Instant.EPOCH);
+        this.driver = new TopologyDriver(topology, config, 1);
+        this.readsClock = topology.plan().readsClock();
     }
 
     @Override
     public void write(ProducerRecord<byte[], byte[]> record) {
+        if (readsClock) {
+            long nextMs = Math.max(nowMs, record.timestamp() == 0 ? System.currentTimeMillis() : record.timestamp());
+            driver.advanceWallClockTime(Duration.ofMillis(nextMs - nowMs));
+            nowMs = nextMs;
+        }
         driver.createInputTopic(record.topic(), new ByteArraySerializer(), new ByteArraySerializer())
                 .pipeInput(new TestRecord<>(record.key(), record.value(), record.headers(), record.timestamp()));
     }

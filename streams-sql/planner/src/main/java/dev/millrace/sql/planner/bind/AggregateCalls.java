@@ -43,6 +43,8 @@ record AggregateCalls(
         String name = call.function();
         if (!NAMES.contains(name)) {
             throw Names.unknown("aggregate", name, NAMES);
+        } else if (!block.queries.catalog.functions(name).isEmpty()) {
+            throw new SqlException(name + " is an aggregate of SQL and one of your methods: rename the method");
         }
         List<Term> arguments = map(
                 only(call.operands(), operand -> !operand.is("SORTED")),

@@ -151,8 +151,15 @@ public final class Queries {
         };
     }
 
-    private Scope define(SqlWith with, Scope outer) {
+    Scope define(SqlWith with, Scope outer) {
         Scope scope = outer;
+        for (SqlNode node : with.withList) {
+            if (node instanceof SqlWithItem later && later.recursive.booleanValue()) {
+                scope = scope.with(later.name.getSimple(), () -> {
+                    throw new SqlException("WITH RECURSIVE reads " + later.name + " before it is defined: move it up");
+                });
+            }
+        }
         Set<String> defined = new HashSet<>();
         Set<String> used = new HashSet<>();
         for (SqlNode node : with.withList) {

@@ -30,6 +30,7 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSetOperator;
+import org.apache.calcite.sql.SqlWith;
 import org.jspecify.annotations.Nullable;
 
 /** Binds one query of WITH RECURSIVE. Each row gets its level as a hidden column, so that one plan computes all levels and keeps them apart. */
@@ -55,7 +56,9 @@ final class RecursiveQuery {
 
     Rows bind(SqlNode query) {
         return Block.at(Terms.lineOf(query), () -> {
-            if (query.getKind() == SqlKind.UNION) {
+            if (query instanceof SqlWith with) {
+                return new RecursiveQuery(queries, queries.define(with, withoutSelf()), name, columns).bind(with.body);
+            } else if (query.getKind() == SqlKind.UNION) {
                 var union = (SqlCall) query;
                 Rows next = queries.bind(union.operand(1), scope.with(name, () -> readSelf(union)));
                 if (self != null) {
@@ -67,11 +70,15 @@ final class RecursiveQuery {
     }
 
     private Rows bindPlain(SqlNode query) {
+        return queries.bind(query, withoutSelf()).as(name, columns);
+    }
+
+    private Scope withoutSelf() {
         Supplier<Rows> refused = () -> {
             throw refusal(
                     "reads itself in a wrong place: write (first rows UNION ALL next rows), and read it in the second part");
         };
-        return queries.bind(query, scope.with(name, refused)).as(name, columns);
+        return scope.with(name, refused);
     }
 
     private Rows readSelf(SqlCall union) {
@@ -101,7 +108,8 @@ final class RecursiveQuery {
         next.values().forEach(value -> values.add(fit(value, source.outputs().get(values.size()))));
         Leveled rows = withLevel(next.relation());
         values.add(call("+", rows.level(), bigint(1)));
-        return read(new Recursion(levels, plan(rows.relation(), values, map(levels.columns(), Column::name))));
+        Rows all = read(new Recursion(levels, plan(rows.relation(), values, map(levels.columns(), Column::name))));
+        return all.orderedBy(List.of(new Relation.Order(all.relation().outputs().get(width), false, false)));
     }
 
     /** The first part decides the types. A bigint may fill a column of integers, since the whole numbers of most files are bigints. */
@@ -121,9 +129,9 @@ final class RecursiveQuery {
             return new Leveled(
                     relation, relation.outputs().get(relation.outputs().size() - 1));
         } else if (readers.size() == 2 && relation instanceof Relation.Joined join && join.kind() != Join.Kind.FULL) {
-            // A subquery that uses the outer row has a copy of its relation.
+            // A subquery that uses the outer row has a copy of its relation, and so has an aggregate with OVER.
             Leveled left = withLevel(join.left());
-            Leveled right = withLevel(join.right());
+            Leveled right = withOwnLevel(withLevel(join.right()));
             List<Expression> conditions = concat(join.expressions(), List.of(call("=", left.level(), right.level())));
             return new Leveled(join.on(left.relation(), right.relation(), conditions), left.level());
         } else if (readers.size() == 1) {
@@ -148,7 +156,19 @@ final class RecursiveQuery {
                         renamed);
             }
         }
-        throw refusal("is not supported in this form: read it in FROM, before any outer join");
+        throw refusal(
+                "is not supported in this form: read it in FROM, outside of UNION, EXCEPT and the optional side of a join");
+    }
+
+    private Leveled withOwnLevel(Leveled rows) {
+        Reference own = queries.variables.like(rows.level());
+        List<Reference> outputs = rows.relation().outputs();
+        return new Leveled(
+                new Relation.United(
+                        List.of(rows.relation()),
+                        List.of(outputs),
+                        map(outputs, column -> column.equals(rows.level()) ? own : column)),
+                own);
     }
 
     private Node plan(Relation relation, List<Expression> values, List<String> names) {

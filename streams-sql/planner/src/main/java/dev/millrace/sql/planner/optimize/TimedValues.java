@@ -14,6 +14,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.without;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.ExpressionText;
+import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.expression.Now;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
@@ -23,10 +24,14 @@ import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.planner.algebra.Expressions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the parts of expressions that read {@code now()}, and gives each a node of its own. */
 final class TimedValues {
+
+    private static final Set<ValueType> EXACT =
+            Set.of(ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP, ValueType.DURATION, ValueType.DECIMAL);
 
     private TimedValues() {}
 
@@ -51,7 +56,7 @@ final class TimedValues {
             if (comparison == null && !Now.changesRarely(value)) {
                 throw new SqlException(
                         text
-                                + " would change every row each second: compare it with a value of one table, or use current_date or date_trunc('hour', now())");
+                                + " would change every row each second: write a test such as at > now() - interval '1 day', or use current_date or date_trunc('hour', now())");
             }
             result = new PlacedValues(
                     new Timed(result.node(), value, comparison != null, "(" + text + ")"),
@@ -90,18 +95,31 @@ final class TimedValues {
             return Now.isReadBy(right) ? null : comparisonOf(call(mirrored, right, left));
         } else if (Now.isPresent(right)) {
             return isKey(left.type()) && left.type().members().isEmpty() ? value : null;
-        } else if (!isCall(right, "-")
-                || !arguments(right).stream().allMatch(Expressions::isTimestamp)
-                || left.type().kind() != ValueType.DURATION
-                || !isConstant(left)) {
+        }
+        Expression solved = solve(left, operator, right);
+        return solved == null ? null : comparisonOf(solved);
+    }
+
+    /** Takes one step towards the time alone on its side. Months and floats would not give the same answers. */
+    private static @Nullable Expression solve(Expression known, String operator, Expression timed) {
+        List<Expression> parts = arguments(timed);
+        if (isCall(timed, "extract", "date_part")
+                && "epoch".equals(Expressions.valueOf(parts.get(0)))
+                && parts.get(1).type().kind() == ValueType.DURATION) {
+            return call(operator, call("*", Functions.interval("1 second"), known), parts.get(1));
+        } else if (!isCall(timed, "-")
+                || parts.size() != 2
+                || parts.stream().allMatch(Now::isReadBy)
+                || parts.stream().noneMatch(Now::isPresent)
+                || !concat(parts, List.of(known)).stream()
+                        .allMatch(part -> EXACT.contains(part.type().kind()))) {
             return null;
         }
-        // A length is compared with end - start, one of which is the present.
-        Expression end = arguments(right).get(0);
-        Expression start = arguments(right).get(1);
-        return comparisonOf(
-                Now.isPresent(end)
-                        ? call(operator, start, call("-", end, left))
-                        : call(mirrored, end, call("+", start, left)));
+        Expression end = parts.get(0);
+        Expression start = parts.get(1);
+        // A constant goes to the time, so that no row can fail in the sum.
+        return Now.isPresent(end) == isConstant(known)
+                ? call(operator, start, call("-", end, known))
+                : call(operator, call("+", start, known), end);
     }
 }
