@@ -85,7 +85,7 @@ class FunctionsTest {
 
         assertThat(Stream.concat(Functions.names().stream(), Family.names())
                         .filter(name -> !syntax.contains(name))
-                        .map(name -> name.replace("jsonb_", "json_").replaceFirst("^is (not )?", "is [not] "))
+                        .map(name -> name.replaceFirst("^is (not )?", "is [not] "))
                         .filter(name -> !manual.contains("`" + name + "`")))
                 .isEmpty();
     }
