@@ -33,6 +33,9 @@ final class MissingSyntax {
             using [<>]; ORDER BY with USING; write ASC or DESC
             using \\( [^)]* \\) as; an alias of USING; name the columns alone
             as \\S+ array; ARRAY behind a type; write the type with []
+            \\d+ ?_\\d\\w*; an underscore in a number; remove it
+            (select|where|[,(=]) [@~]; @ or ~ before a value; write abs(x), or -x - 1
+            (from|join|lateral) (?!unnest|generate_series|json|regexp|table)\\w+ \\( \\w+ \\(; this function in FROM; use unnest, generate_series or jsonb_each
             rows from; ; join the functions by their ORDINALITY
             (from|join) only; ONLY; remove it
             at local; ; write AT TIME ZONE 'UTC'
