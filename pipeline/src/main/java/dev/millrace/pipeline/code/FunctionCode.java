@@ -36,7 +36,7 @@ public record FunctionCode(List<Artifact> artifacts, List<String> classes, Strin
                             .toList());
             return new FunctionCode(JobCode.distinct(own, libraries), classes, Digests.abbreviate(version));
         } catch (IOException | UncheckedIOException e) {
-            throw JobCode.unpacked(job, e);
+            throw JobCode.packingFailure(job, e);
         }
     }
 }

@@ -45,7 +45,7 @@ public record JobCode(String className, List<Artifact> artifacts, Map<String, Ou
                     pipeline.classPath(),
                     new Packer(pipeline.directory(), CodeCache.ofUser()));
         } catch (IOException | UncheckedIOException e) {
-            throw unpacked(job, e);
+            throw packingFailure(job, e);
         }
     }
 
@@ -67,7 +67,7 @@ public record JobCode(String className, List<Artifact> artifacts, Map<String, Ou
         }
     }
 
-    static PipelineException unpacked(String job, Exception cause) {
+    static PipelineException packingFailure(String job, Exception cause) {
         return new PipelineException(
                 "job " + job + ": its code can't be packed (" + cause + "): check the permissions and the free space",
                 cause);

@@ -59,7 +59,9 @@ public final class Planner {
         pipeline.jobs().forEach((name, job) -> {
             if (job.sql() == null && wanted.test(name)) {
                 inJava.put(
-                        name, PlannedJob.of(pipeline, name, placed(pipeline, name, () -> JobCode.of(pipeline, name))));
+                        name,
+                        PlannedJob.of(
+                                pipeline, name, withPlaceOfJob(pipeline, name, () -> JobCode.of(pipeline, name))));
             }
         });
         List<String> names = pipeline.jobs().keySet().stream().filter(wanted).toList();
@@ -84,7 +86,7 @@ public final class Planner {
     }
 
     /** Gives the place of a job to the mistakes in its code. */
-    static <T> T placed(Pipeline pipeline, String job, Supplier<T> packing) {
+    static <T> T withPlaceOfJob(Pipeline pipeline, String job, Supplier<T> packing) {
         try {
             return packing.get();
         } catch (PipelineException e) {

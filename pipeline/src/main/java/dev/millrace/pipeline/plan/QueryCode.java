@@ -26,7 +26,7 @@ record QueryCode(JobCode code, Function<String, List<UserFunction>> functions) {
         if (source == null) {
             return new QueryCode(new JobCode(SqlJob.CLASS, List.of(), Map.of()), name -> List.of());
         }
-        FunctionCode packed = Planner.placed(pipeline, job, () -> FunctionCode.of(pipeline, job, source));
+        FunctionCode packed = Planner.withPlaceOfJob(pipeline, job, () -> FunctionCode.of(pipeline, job, source));
         var code = new JobCode(SqlJob.CLASS, packed.artifacts(), Map.of());
         try (URLClassLoader loader = code.loader()) {
             return new QueryCode(code, new JavaFunctions(loader).declare(packed.classes(), packed.version()));

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the public static methods of a user's classes callable in SQL. The id of each is {@code name@class@descriptor@version}. With the
- * version, other code is another plan: a row that is taken back must give the value that it gave when it was added.
+ * Makes the public static methods of a user's classes callable in SQL. The id of each is {@code name@class@descriptor@version}. The version
+ * makes a change of the code a change of the plan, since a row must give the same value when it is added and when it is taken back.
  */
 public record JavaFunctions(ClassLoader loader) implements Environment {
 
@@ -40,7 +40,7 @@ public record JavaFunctions(ClassLoader loader) implements Environment {
         return id.find() ? id.group(1) : "";
     }
 
-    /** Returns the overloads by their name in a query, for a planner. It runs none of their code, and needs the loader no longer. */
+    /** Returns a lookup of overloads by name. It runs none of the user's code, and still works after the loader is closed. */
     public Function<String, List<UserFunction>> declare(List<String> classes, String version) {
         Map<String, List<Method>> methods = classes.stream()
                 .flatMap(this::methodsOf)

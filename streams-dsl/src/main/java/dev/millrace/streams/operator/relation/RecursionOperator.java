@@ -39,6 +39,9 @@ final class RecursionOperator extends StatefulOperator {
     private long credit = CHANGES_PER_COMMIT;
     private long timestampMs;
 
+    /** All columns but the level. Empty until the first row. */
+    private int[] valueColumns = {};
+
     RecursionOperator(OperatorSetup setup, RelationStep.Recursion step) {
         super(setup, step);
         this.distinct = step.distinct();
@@ -59,8 +62,10 @@ final class RecursionOperator extends StatefulOperator {
             send(row, weight, timestampMs);
             return;
         }
-        int[] values = IntStream.range(0, row.length - 1).toArray();
-        RowBag levels = store.bag(store.key(RowStore.NO_DEADLINE, LEVELS, row, values));
+        if (valueColumns.length == 0) {
+            valueColumns = IntStream.range(0, row.length - 1).toArray();
+        }
+        RowBag levels = store.bag(store.key(RowStore.NO_DEADLINE, LEVELS, row, valueColumns));
         @Nullable Object[] before = lowest(levels);
         levels.add(memberOf(row), weight);
         replace(before, lowest(levels), timestampMs);

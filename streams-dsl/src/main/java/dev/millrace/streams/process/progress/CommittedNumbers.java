@@ -123,7 +123,7 @@ public final class CommittedNumbers {
         return content.numbers().getOrDefault(name, content.numbers().getOrDefault(String.valueOf(tag), -1L));
     }
 
-    /** The watermarks of inputs keep their names, since a task gets a new input when a topic grows. So does the clock, which not each task has. */
+    /** The watermarks of inputs keep their names, since a task gets a new input when a topic grows. So does the query's clock, or a task without one would seem to have it. */
     private static boolean mayBePacked(String name) {
         char tag = name.charAt(name.length() - 1);
         return tag != TaskWatermarks.INPUT_TAG && tag != QueryClock.TAG;
@@ -162,7 +162,9 @@ public final class CommittedNumbers {
             packed.keySet().removeAll(values.keySet());
             packedBytes = PackedNumbers.pack(packed);
             if (hasPositive(CommittedLong.DEFERRED_TAG)) {
-                values.put(String.valueOf(CommittedLong.DEFERRED_TAG), 1L); // Its readers know the tag, but no names.
+                values.put(
+                        String.valueOf(CommittedLong.DEFERRED_TAG),
+                        1L); // CatchUp searches the unpacked names for the tag.
             }
         }
         while (overflow != Overflow.PACK && values.size() > NUMBERS_MAX) {

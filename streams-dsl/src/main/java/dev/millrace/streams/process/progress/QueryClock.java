@@ -15,7 +15,7 @@ public final class QueryClock {
     static final char TAG = '@';
     private static final long TICK_MS = 1000;
 
-    /** A run ends only when all its parts are at rest at once. */
+    /** A finite run ends when all its parts are at rest together. A tick each second could prevent that. */
     private static final long FINITE_TICK_MS = 60_000;
 
     private final CommittedLong nowMs;
@@ -28,7 +28,7 @@ public final class QueryClock {
         this.nowMs = numbers.open("", TAG, wallClockMs);
     }
 
-    /** Returns whether the tasks with these offsets read the time, and have yet to send some of their results for this one. */
+    /** Returns whether the tasks with these offsets read the time, and have yet to send results that are due at the given time. */
     public static boolean isBehind(Collection<OffsetAndMetadata> committed, long timeMs) {
         List<Long> timesMs = committed.stream()
                 .map(offset -> CommittedNumbers.read(offset, "", TAG))
@@ -56,7 +56,7 @@ public final class QueryClock {
         return Math.abs(wallClockMs - steppedAtMs) >= tickMs;
     }
 
-    /** @param lastRecordMs or the start of the task */
+    /** @param lastRecordMs when the task had its last record, or else when it started */
     public void beforeFlush(Stepping stepping, long wallClockMs, long lastRecordMs) {
         if (stepping != Stepping.NONE) {
             nowMs.set(Math.max(nowMs(), stepTimeMs));

@@ -75,8 +75,8 @@ public final class Now {
     }
 
     /**
-     * Returns true only if a present value never falls. A local time does so in autumn, and the time a month ago on the 31st. Jobs keep fewer rows for
-     * such a value, so the answer must not change.
+     * Returns true only if a present value never falls. Local times fall when summer time ends, and "a month ago" falls at midnight before
+     * March 31. The stored state of jobs depends on this answer, so it must stay the same in later releases.
      */
     public static boolean rises(Expression present) {
         if (!(present instanceof Call call) || !POINTS.contains(call.type().kind())) {

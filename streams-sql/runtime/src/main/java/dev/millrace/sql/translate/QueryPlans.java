@@ -66,7 +66,7 @@ public final class QueryPlans {
 
     private static List<String> keyOf(Node root) {
         List<Column> columns = root.columns();
-        // Other results have had row ids since the first release with SQL, and their targets have a column for those.
+        // Other results keep their row ids, since their existing targets have a column for those.
         boolean isDocument = root instanceof Node.Project project
                 && project.values().stream()
                         .anyMatch(value -> value instanceof Expression.Call call

@@ -14,10 +14,7 @@ import dev.millrace.sql.plan.Window;
 import dev.millrace.sql.topic.RowFormat;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
-import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.stage.Relation;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the topology of a plan. It needs exactly-once. */
@@ -63,18 +60,9 @@ public final class QueryTopology {
         } else if (node instanceof Timed timed) {
             return new TimedTranslator(timed).translate(translation);
         } else if (node instanceof Recursion.Levels levels) {
-            return translation
-                    .placeBy(translation.rowsOf(levels.input()), List.of())
-                    .then(
-                            NodeText.name(levels),
-                            new RelationStep.Recursion(translation.state("recursion"), levels.distinct()));
+            return RecursionTranslator.translate(levels, translation);
         } else if (node instanceof Recursion recursion) {
-            Placed levels = translation.rowsOf(recursion.levels());
-            Relation.of(
-                    NodeText.name(recursion),
-                    new RelationStep.Feedback(),
-                    List.of(translation.rowsOf(recursion.next()).rows(), levels.rows()));
-            return levels;
+            return RecursionTranslator.translate(recursion, translation);
         } else if (node instanceof Window window) {
             return WindowTranslator.translate(window, translation);
         }

@@ -51,8 +51,7 @@ public final class Queries {
 
     final Catalog catalog;
 
-    /** The name of the statement that is being bound. */
-    private String bound = "";
+    private String statementName = "";
 
     private int recursions;
 
@@ -106,8 +105,8 @@ public final class Queries {
 
     /** Marks hinder the optimizer, so only a statement that needs them gets them. */
     private Rows bind(Statement statement, String name) {
-        String reader = bound;
-        bound = name;
+        String reader = statementName;
+        statementName = name;
         boolean ofReader = marksRows;
         marksRows = false;
         try {
@@ -117,7 +116,7 @@ public final class Queries {
             return bind(statement.query(), Scope.EMPTY);
         } finally {
             marksRows = ofReader;
-            bound = reader;
+            statementName = reader;
         }
     }
 
@@ -184,7 +183,7 @@ public final class Queries {
 
     /** The id has the statement's name, since plans of several texts may be joined. */
     String newRecursionId() {
-        return bound + " " + ++recursions;
+        return statementName + " " + ++recursions;
     }
 
     Rows table(String written, Scope scope) {

@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** A query or a part of FROM: a relation, and the named values of each of its rows.
+/**
+ * A query or a part of FROM: a relation, and the named values of each of its rows.
  *
  * @param order that of a subquery's ORDER BY, for the lists and numbers of the query around it
  */

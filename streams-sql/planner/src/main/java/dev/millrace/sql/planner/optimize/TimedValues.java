@@ -65,7 +65,7 @@ final class TimedValues {
         return result;
     }
 
-    /** A node compares all rows, so it takes a failure for null. This repeats the failure where the query needs the value, behind its guards. */
+    /** Reads the column of a part. Its node gives null for a row that fails, so the failing value is computed again here, where CASE can guard it. */
     static Expression read(Expression part, Reference column, List<? extends Expression> columns) {
         Expression comparison = comparisonOf(part);
         if (comparison == null || !Evaluators.mayFail(arguments(comparison).get(0))) {
@@ -100,7 +100,7 @@ final class TimedValues {
         return solved == null ? null : comparisonOf(solved);
     }
 
-    /** Takes one step towards the time alone on its side. Months and floats would not give the same answers. */
+    /** Rewrites {@code known operator timed} by one step, to isolate {@code now()} on one side. Returns null for months and floats, whose arithmetic is not reversible. */
     private static @Nullable Expression solve(Expression known, String operator, Expression timed) {
         List<Expression> parts = arguments(timed);
         if (isCall(timed, "extract", "date_part")
