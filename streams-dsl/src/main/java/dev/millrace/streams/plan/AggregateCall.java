@@ -34,6 +34,8 @@ public record AggregateCall(
         MAX,
         /** Takes lists that end with a text and its delimiter, which may be null. Joins the texts in the order of the lists. */
         STRING_AGG,
+        /** As a distinct {@link #STRING_AGG}, but lists count as equal if all before their texts is, as for 1.0 and 1.00. */
+        DISTINCT_LIST,
         PERCENTILE_CONT,
         PERCENTILE_DISC,
         MODE

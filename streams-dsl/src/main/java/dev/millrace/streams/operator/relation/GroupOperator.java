@@ -107,10 +107,11 @@ final class GroupOperator extends StatefulOperator {
         } else if (call.orderedSet() != null) {
             new OrderedSets(store, key(group, at, deadlineMs), call).add(value, weight);
             return weight;
-        } else if (call.kind() == Kind.STRING_AGG) {
+        } else if (call.kind() == Kind.STRING_AGG || call.kind() == Kind.DISTINCT_LIST) {
             List<?> parts = (List<?>) value;
             Object[] item = parts.subList(parts.size() - 2, parts.size()).toArray();
-            bag(group, at, deadlineMs).add(Member.of(SortKeys.of(parts), item), weight);
+            List<?> order = call.kind() == Kind.STRING_AGG ? parts : parts.subList(0, parts.size() - 2);
+            bag(group, at, deadlineMs).add(Member.of(SortKeys.of(order), item), weight);
             return 0;
         }
         return distinctWeight(bag(group, at, deadlineMs), value, weight);
@@ -183,7 +184,7 @@ final class GroupOperator extends StatefulOperator {
                     group.counts[at] == 0
                             ? null
                             : new OrderedSets(store, key(group, at, deadlineMs), calls[at]).result(group.counts[at]);
-                case STRING_AGG -> joined(bag(group, at, deadlineMs), calls[at].distinct());
+                case STRING_AGG, DISTINCT_LIST -> joined(bag(group, at, deadlineMs), calls[at].distinct());
             };
         }
         return row;
@@ -191,8 +192,14 @@ final class GroupOperator extends StatefulOperator {
 
     private static @Nullable String joined(RowBag items, boolean distinct) {
         var text = new JoinedText();
+        byte[][] lastOrder = {Bytes.EMPTY};
         items.scan(item -> {
-            for (long left = distinct ? 1 : item.copies; left > 0 && text.hasRoom(); left--) {
+            long copies = item.copies;
+            if (distinct) {
+                copies = Arrays.equals(lastOrder[0], item.order()) ? 0 : 1;
+                lastOrder[0] = item.order();
+            }
+            for (long left = copies; left > 0 && text.hasRoom(); left--) {
                 text.add(Arrays.asList(item.row()));
             }
             return text.hasRoom();

@@ -1,7 +1,9 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.plan.SqlType;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.util.Arrays;
@@ -45,7 +47,7 @@ final class LogicFunctions {
                         call -> largest(call, ValueOrder.of(call.type(0)).reversed()));
             case "cast" -> is.form("any: any", call -> call.one(Casting.of(call.type(0), call.resultType())));
             case "single_value" -> is.form("bigint, T: T", call -> call.many(0, LogicFunctions::singleValue));
-            case "sort_key" -> is.form("any, bool, bool: text", call -> call.many(0, LogicFunctions::sortKey));
+            case "sort_key" -> is.form("any, bool, bool: text", call -> call.many(0, a -> sortKey(a, call.type(0))));
             default -> throw new AssertionError(name);
         }
     }
@@ -157,9 +159,14 @@ final class LogicFunctions {
     }
 
     /** Returns text that sorts as a value does: ascending or descending, and with nulls first or last. */
-    private static String sortKey(Arguments a) {
+    private static String sortKey(Arguments a, SqlType type) throws ValueException {
+        Object value = a.all().get(0);
         var key = new BinaryOutput();
-        SortKeys.write(a.all().get(0), (Boolean) a.get(1), (Boolean) a.get(2), key);
+        SortKeys.write(
+                value != null && type.equals(SqlType.JSONB) ? JsonOrder.of((String) value) : value,
+                (Boolean) a.get(1),
+                (Boolean) a.get(2),
+                key);
         return HexFormat.of().formatHex(key.toBytes());
     }
 }

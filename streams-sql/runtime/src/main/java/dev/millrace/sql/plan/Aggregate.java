@@ -15,6 +15,7 @@ public record Aggregate(Node input, List<Integer> groups, List<Call> calls) impl
         MAX,
         /** Takes arrays of text: sort keys, then a value and its delimiter. */
         STRING_AGG,
+        DISTINCT_LIST,
         PERCENTILE_CONT,
         PERCENTILE_DISC,
         MODE;

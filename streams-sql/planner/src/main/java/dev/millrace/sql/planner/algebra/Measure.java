@@ -42,7 +42,7 @@ public record Measure(
     public SqlType type() {
         if (argument == null || kind == Aggregate.Kind.COUNT) {
             return Expressions.BIGINT;
-        } else if (kind == Aggregate.Kind.STRING_AGG) {
+        } else if (kind == Aggregate.Kind.STRING_AGG || kind == Aggregate.Kind.DISTINCT_LIST) {
             return argument.type().members().get(0).type();
         } else if (kind != Aggregate.Kind.SUM) {
             return requireKey(argument, kind.name().toLowerCase(Locale.ROOT)).type();

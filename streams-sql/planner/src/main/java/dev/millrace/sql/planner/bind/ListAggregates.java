@@ -19,9 +19,13 @@ import dev.millrace.sql.planner.syntax.Term;
 import java.util.List;
 
 /** Binds the aggregates that list a group's values. The engine joins their texts, of which an array or a JSON value is then read. */
-record ListAggregates(AggregateCalls calls, List<Order> order) {
+record ListAggregates(AggregateCalls calls, List<Order> order, Aggregate.Kind kind) {
 
     private static final SqlType TEXT = SqlType.of(ValueType.STRING);
+
+    ListAggregates(AggregateCalls calls, List<Order> order) {
+        this(calls, order, Aggregate.Kind.STRING_AGG);
+    }
 
     /** Returns one order for the lists among some aggregates, so that their elements line up: that of the input, and then by their columns. */
     static List<Order> tiesOf(Block block, List<Term> aggregates) {
@@ -55,13 +59,24 @@ record ListAggregates(AggregateCalls calls, List<Order> order) {
             }
             return joined(value, values.get(1), "");
         }
-        // Their texts would put 10 before 9.
-        var sorted = order.isEmpty() && Expressions.isSortable(value)
-                ? new ListAggregates(calls, List.of(new Order(value, false, false)))
-                : this;
+        ListAggregates sorted = comparing(values);
         return name.equals("array_agg")
                 ? sorted.array(value)
                 : Casts.of(sorted.json(name, values), name.startsWith("jsonb") ? "jsonb" : "json");
+    }
+
+    /** Has values compared in place of their texts, which would put 10 before 9, and tell 1.0 from 1.00. */
+    private ListAggregates comparing(List<Expression> values) {
+        List<Order> ascending = map(values, value -> new Order(value, false, false));
+        if (calls.distinct()
+                && values.stream()
+                        .allMatch(value ->
+                                Expressions.isSortable(value) || value.type().equals(SqlType.JSONB))) {
+            return new ListAggregates(calls, concat(order, ascending), Aggregate.Kind.DISTINCT_LIST);
+        }
+        return order.isEmpty() && Expressions.isSortable(values.get(0))
+                ? new ListAggregates(calls, ascending.subList(0, 1))
+                : this;
     }
 
     private Expression array(Expression value) {
@@ -101,7 +116,7 @@ record ListAggregates(AggregateCalls calls, List<Order> order) {
         Expression item = call(
                 "case", call("is not null", value), Functions.call("array", concat(keys, List.of(value, delimiter))));
         // The operator fails for a text that the engine has cut.
-        return call("||", calls.measure(Aggregate.Kind.STRING_AGG, item), text(end));
+        return call("||", calls.measure(kind, item), text(end));
     }
 
     static Expression text(String text) {
