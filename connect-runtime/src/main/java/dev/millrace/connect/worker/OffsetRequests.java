@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.mirror.MirrorOffsets;
+import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -40,18 +42,23 @@ final class OffsetRequests {
     private final Secrets secrets;
     private final PluginCalls calls;
 
+    /** Whether no worker of the group runs a task. */
+    private final BooleanSupplier runsNothing;
+
     OffsetRequests(
             WorkerStorage storage,
             ConnectorStorage stores,
             ConfiguredPlugins plugins,
             Secrets secrets,
-            PluginCalls calls) {
+            PluginCalls calls,
+            BooleanSupplier runsNothing) {
         this.storage = storage;
         this.stores = stores;
 
         this.plugins = plugins;
         this.secrets = secrets;
         this.calls = calls;
+        this.runsNothing = runsNothing;
     }
 
     ConnectorOffsets show(String connector, Map<String, String> config) {
@@ -76,7 +83,26 @@ final class OffsetRequests {
     Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> lastOfSource(
             String connector, Map<String, String> config) {
         stores.fence(connector, config);
+        if (runsNothing.getAsBoolean()) {
+            // The transactions of other sources hide these offsets too, and no new task comes to end them.
+            storage.plan().image().connectors().values().stream()
+                    .filter(other ->
+                            other.fencedTasks() != null && !other.name().equals(connector))
+                    .forEach(this::tryToFence);
+        }
         return sourceOffsets(connector, config);
+    }
+
+    /** The source may have lost its plugin or its secrets, and most likely has no open transaction. */
+    private void tryToFence(ConnectorPlan source) {
+        try {
+            stores.fence(source.name(), source.config());
+        } catch (RuntimeException e) {
+            LOG.warn(
+                    "An open transaction is left to time out: connector={} error={}",
+                    source.name(),
+                    secrets.hide(e.toString()));
+        }
     }
 
     /** Returns a sink's or job's lag by its commits; null if it can't be read. The status must be answered all the same. */

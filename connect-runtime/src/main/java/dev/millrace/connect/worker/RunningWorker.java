@@ -132,7 +132,8 @@ public final class RunningWorker implements AutoCloseable {
         this.validator =
                 new ConfigValidator(config, registry, plugins, secrets, clients, digests -> code().check(digests));
         var stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
-        this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
+        this.offsetRequests =
+                new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config), this::runsNothing);
         this.jobState = new JobState(config.jobs(), this::restingJobs, clock);
         var writers = new PlannedWriters(config.historyTopic(), clients, storage, admin, this::localDeployment);
         var jobs = new JobFactory(
@@ -436,5 +437,11 @@ public final class RunningWorker implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("Plugin archives do not close: {}", e.getMessage());
         }
+    }
+
+    private boolean runsNothing() {
+        return !config.group().enabled()
+                && reconciler.holdsEverything()
+                && reconciler.runs().isEmpty();
     }
 }

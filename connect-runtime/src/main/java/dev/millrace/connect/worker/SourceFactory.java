@@ -126,7 +126,7 @@ record SourceFactory(
                     settings, producer, offsets, boundary(connectorConfig), requests, closeTimeout);
             thread.onAbandon(delivery::abandon);
             new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
-            var stored = new MirrorOffsets(offsets.all());
+            var stored = new MirrorOffsets(offsets.awaitAll());
             var source = new MirrorSource(
                     () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)),
                     new SourceContext(taskConfig, stored, null, ofTask),

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -72,13 +73,21 @@ final class SourceOffsets implements OffsetStorageReader, OffsetWriter, ExactlyO
         return Stream.of(shared, primary).distinct().toList();
     }
 
-    /** Returns all offsets by partition. */
+    /** Returns all offsets by partition, however long the transaction of a killed task stays open before them. */
+    Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> awaitAll() {
+        return allAfter(StorageLog::awaitReadToEnd);
+    }
+
+    /** Returns all offsets by partition, within {@link StorageLog#TIMEOUT}. */
     Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> all() {
+        return allAfter((log, topic) -> Futures.get(log.readPastTransactions(topic), "read topic " + topic));
+    }
+
+    private Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> allAfter(
+            BiConsumer<StorageLog, String> read) {
         Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> all = new LinkedHashMap<>();
         for (Place place : places()) {
-            Futures.get(
-                    place.log().readPastTransactions(place.store().topic()),
-                    "read topic " + place.store().topic());
+            read.accept(place.log(), place.store().topic());
             all.putAll(place.store().of(connector));
         }
         return all;

@@ -48,9 +48,9 @@ public final class SourceReload {
         offsets.alter(
                 name,
                 config,
-                new ConnectorOffsets(offsets.show(name, config).offsets().stream()
-                        .filter(entry -> entry.partition() != null && selected.test(entry.partition()))
-                        .map(entry -> new ConnectorOffsets.Entry(entry.partition(), null))
+                new ConnectorOffsets(offsets.lastOfSource(name, config).keySet().stream()
+                        .filter(partition -> partition != null && selected.test(partition))
+                        .map(partition -> new ConnectorOffsets.Entry(partition, null))
                         .toList()));
     }
 

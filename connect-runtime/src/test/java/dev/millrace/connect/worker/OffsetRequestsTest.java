@@ -68,7 +68,8 @@ class OffsetRequestsTest {
                     new ConnectorStorage(worker, storage, clients, NO_ADMIN, plugins, secrets),
                     plugins,
                     secrets,
-                    new PluginCalls(worker));
+                    new PluginCalls(worker),
+                    () -> false);
             return requests.alter("numbers", config, new ObjectMapper().readValue(json, ConnectorOffsets.class));
         }
     }

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
@@ -14,14 +15,17 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
 import dev.millrace.connect.deploy.history.Rollback;
+import dev.millrace.connect.doubles.CountingSourceConnector;
 import dev.millrace.connect.doubles.MemorySinkConnector;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.testing.Patience;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +37,9 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +103,46 @@ class DeploymentsTest {
         firstWorker.close();
         secondWorker.close();
         broker.close();
+    }
+
+    @Test
+    void a_held_worker_resets_a_source_behind_the_transactions_of_killed_tasks() throws Exception {
+        var alone = Map.of(
+                "exactly.once.source.support",
+                "enabled",
+                "group.enable",
+                "false",
+                "offset.storage.topic",
+                "held-offsets");
+        var source = Map.of("connector.class", CountingSourceConnector.class.getName(), "topic", "numbers");
+        try (ConnectWorker worker = worker("held", 3, alone)) {
+            List<String> names = List.of("reloaded", "other");
+            for (String name : names) {
+                worker.put(name, source);
+                await().until(() -> !worker.offsets(name).offsets().isEmpty());
+            }
+            worker.holdAgain();
+            for (String name : names) {
+                var killed = new KafkaProducer<>(
+                        Map.of(
+                                "bootstrap.servers",
+                                broker.bootstrapServers(),
+                                "transactional.id",
+                                "held-" + name + "-0"),
+                        new StringSerializer(),
+                        new StringSerializer());
+                killed.initTransactions();
+                killed.beginTransaction();
+                killed.send(new ProducerRecord<>("held-offsets", "key", "uncommitted"))
+                        .get();
+                killed.close(Duration.ZERO);
+            }
+
+            new SourceReload(worker, "reloaded", source, partition -> true).begin();
+
+            assertThat(worker.offsets("reloaded").offsets()).isEmpty();
+            assertThat(worker.offsets("other").offsets()).hasSize(1);
+        }
     }
 
     /** Returns a request with one stopped connector for each version. */

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.operate.rewind;
 
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.FormerConnector;
 import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.deployment.Footprints;
@@ -40,7 +39,7 @@ public record SourceReset(
 
     /** The source is stopped. */
     void apply(ConnectWorker worker) {
-        FormerConnector.fenceSource(worker, source.connector());
+
         new SourceReload(worker, source.connector(), source.config(), offsets).begin();
         if (!resent.isEmpty()) {
             worker.alterOffsets(
