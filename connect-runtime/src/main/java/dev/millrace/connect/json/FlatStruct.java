@@ -1,6 +1,6 @@
 package dev.millrace.connect.json;
 
-import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.contract.batch.FieldSetter;
 import dev.millrace.rows.json.FlatObject;
 import dev.millrace.rows.json.JsonPrimitive;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.millrace.connect.json;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.millrace.rows.ValueException;
-import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.contract.batch.FieldSetter;
 import dev.millrace.rows.json.JsonDecoder;
 import dev.millrace.rows.json.JsonFields;
 import dev.millrace.rows.value.MapEntries;

@@ -44,6 +44,16 @@ final class AcceptedOffsets {
         return repeated;
     }
 
+    /** The same for records of one partition. */
+    int add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        long known = highest.getOrDefault(partition, -1L);
+        long last = records.get(records.size() - 1).offset();
+        highest.put(partition, Math.max(known, last));
+        ends.put(partition, last + 1);
+        return (int)
+                records.stream().takeWhile(record -> record.offset() <= known).count();
+    }
+
     /** Returns the offset after the last record that the connector has confirmed as written; 0 if that is not known. */
     long confirmedEnd(TopicPartition partition) {
         return confirmedEnds.getOrDefault(partition, 0L);

@@ -2,6 +2,13 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.batch.BatchConverter;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
+import dev.millrace.rows.producer.RecordBlock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -82,6 +89,54 @@ public final class Converters {
         SchemaAndValue value = errors.run(Stage.VALUE_CONVERTER, valueClass, valueIn, record);
         ConnectHeaders converted = errors.run(Stage.HEADER_CONVERTER, headerClass, headersIn, record);
         return sinkRecord(record, key, value, converted);
+    }
+
+    boolean takeBatches() {
+        return keys instanceof BatchConverter && values instanceof BatchConverter;
+    }
+
+    /** Returns null if the rows have to be converted one by one. The converters must {@link #takeBatches}. */
+    @Nullable
+    RecordBlock toBlock(ColumnarSourceRecords batch) {
+        SourceRecord model = batch.model();
+        SchemaAndRows keyRows = batch.keys();
+        ColumnVector keyBytes = keyRows == null ? null : ((BatchConverter) keys).fromRows(model.topic(), keyRows);
+        ColumnVector valueBytes = keyRows != null && keyBytes == null
+                ? null
+                : ((BatchConverter) values).fromRows(model.topic(), batch.values());
+        return valueBytes == null
+                ? null
+                : new RecordBlock(
+                        model.topic(),
+                        model.kafkaPartition(),
+                        timestamp(model.timestamp()),
+                        keyBytes,
+                        valueBytes,
+                        batch.size());
+    }
+
+    /** Returns null if the records have to be converted one by one. They are of one partition, and the converters {@link #takeBatches}. */
+    @Nullable
+    ColumnarSinkRecords toRows(List<ConsumerRecord<byte[], byte[]>> records) {
+        String topic = records.get(0).topic();
+        boolean hasKeys = records.get(0).key() != null;
+        byte[][] keyBytes = new byte[records.size()][];
+        byte[][] valueBytes = new byte[records.size()][];
+        for (int row = 0; row < valueBytes.length; row++) {
+            ConsumerRecord<byte[], byte[]> record = records.get(row);
+            if (record.value() == null
+                    || hasKeys != (record.key() != null)
+                    || record.headers().toArray().length > 0) {
+                return null;
+            }
+            keyBytes[row] = record.key();
+            valueBytes[row] = record.value();
+        }
+        if (hasKeys && ((BatchConverter) keys).toRows(topic, keyBytes) == null) {
+            return null;
+        }
+        SchemaAndRows rows = ((BatchConverter) values).toRows(topic, valueBytes);
+        return rows == null ? null : new ColumnarSinkRecords(rows, row -> fromBroker(records.get(row)));
     }
 
     private static SinkRecord sinkRecord(

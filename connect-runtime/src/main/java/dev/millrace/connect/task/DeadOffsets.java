@@ -63,6 +63,12 @@ final class DeadOffsets {
                 && record.timestamp() <= range.getValue().timestampMax();
     }
 
+    /** Returns whether a record at or after an offset may have a letter. */
+    boolean hasLetterFrom(TopicPartition partition, long offset) {
+        NavigableMap<Long, Range> known = ranges.get(partition);
+        return known != null && !known.isEmpty() && known.lastEntry().getValue().last() >= offset;
+    }
+
     /** Adds the latest ranges to an offset without metadata. All letters must be acknowledged. */
     OffsetAndMetadata annotate(TopicPartition partition, OffsetAndMetadata offset) {
         NavigableMap<Long, Range> known = ranges.get(partition);

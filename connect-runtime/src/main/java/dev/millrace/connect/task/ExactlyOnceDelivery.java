@@ -2,7 +2,9 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.task.TransactionRequests.Request;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.producer.RecordBlock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -119,6 +121,29 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         Future<RecordMetadata> metadata = produce(record, records);
         records.add(original, record);
         moved(original, metadata);
+    }
+
+    @Override
+    public boolean takesBlocks() {
+        return producer instanceof RecordBlock.Sender
+                && !settings.hooks().wantsRecords()
+                && !(boundary instanceof TransactionBoundary.Connector);
+    }
+
+    @Override
+    public void sendBlock(ColumnarSourceRecords originals, RecordBlock block) {
+        begin();
+        records.add(originals, block);
+        unflushedBytes += block.bytes();
+        unflushedTopics.add(block.topic());
+        try {
+            ((RecordBlock.Sender) producer).send(block, records);
+        } catch (KafkaException e) {
+            throwIfRefused();
+            throw e;
+        }
+        offsets.put(originals.model().sourcePartition(), originals.lastOffset());
+        uncommitted += block.size();
     }
 
     private Future<RecordMetadata> produce(ProducerRecord<byte[], byte[]> record, @Nullable Callback callback) {

@@ -1,6 +1,8 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.producer.RecordBlock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,16 @@ public final class GroupedPolls implements SourceDelivery {
     @Override
     public void send(SourceRecord original, ProducerRecord<byte[], byte[]> record) {
         delivery.send(original, record);
+    }
+
+    @Override
+    public boolean takesBlocks() {
+        return delivery.takesBlocks();
+    }
+
+    @Override
+    public void sendBlock(ColumnarSourceRecords originals, RecordBlock block) {
+        delivery.sendBlock(originals, block);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package dev.millrace.connect.task;
 
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * Counts the records that a sink reads from one partition. A record counts once, however often a rewind, a retry or a
@@ -63,6 +65,14 @@ final class PartitionLedger {
 
     /** Counts a record. Returns whether it is read for the first time. */
     synchronized boolean onRead(long offset) {
+        return count(offset);
+    }
+
+    synchronized void onRead(List<ConsumerRecord<byte[], byte[]>> records) {
+        records.forEach(record -> count(record.offset()));
+    }
+
+    private boolean count(long offset) {
         if (offset < position) {
             startAt(offset); // The consumer was beyond the end of the log, so these are other records.
         }

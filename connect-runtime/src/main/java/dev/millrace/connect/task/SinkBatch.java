@@ -5,6 +5,7 @@ import dev.millrace.connect.mirror.WithheldKeys.Outcome;
 import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.OpenStep;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,12 @@ final class SinkBatch {
     private final Corrections corrections;
     private final FilteredDeletes deletes;
 
+    /** Waits in place of {@link #records}, until one of them is needed. */
+    private @Nullable Columnar columnar;
+
+    private record Columnar(
+            TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed, ColumnarSinkRecords rows) {}
+
     SinkBatch(
             SinkTaskSettings settings,
             Transformations<SinkRecord> transformations,
@@ -43,6 +50,22 @@ final class SinkBatch {
         this.transformations = transformations;
         this.converters = converters;
         this.topicsInUse = topicsInUse;
+    }
+
+    /** Takes a whole poll as columns, and returns true, unless a record of it needs a look of its own. */
+    boolean addAsColumns(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
+        boolean isPlain = size() == 0
+                && transformations.links().isEmpty()
+                && converters.takeBatches()
+                && !partition.topic().equals(settings.recovery().replayTopic())
+                && !dead.hasLetterFrom(partition, consumed.get(0).offset());
+        ColumnarSinkRecords rows = isPlain ? converters.toRows(consumed) : null;
+        if (rows != null) {
+            topicsInUse.add(partition.topic());
+            settings.counters().ledger().of(partition).onRead(consumed);
+            columnar = new Columnar(partition, consumed, rows);
+        }
+        return rows != null;
     }
 
     void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
@@ -91,10 +114,11 @@ final class SinkBatch {
                 MirrorRecords.transformDeletedRow(converted, transformed, transformations::apply);
             }
             transformed = MirrorRecords.forSink(original, transformed);
-            records.add(
-                    !replay && transformed instanceof ConsumedRecord known
-                            ? known
-                            : new ConsumedRecord(original, position, transformed));
+            records()
+                    .add(
+                            !replay && transformed instanceof ConsumedRecord known
+                                    ? known
+                                    : new ConsumedRecord(original, position, transformed));
         } catch (RecordSkippedException e) {
             deletes.onSetAside(partition, position);
             noteGivenUp(position);
@@ -117,15 +141,37 @@ final class SinkBatch {
         settings.counters().delivered(accepted.size(), acceptedOffsets.add(accepted));
     }
 
+    /** Counts and removes all records. */
+    void onAllAccepted() {
+        if (columnar == null) {
+            onAccepted(records);
+        } else {
+            settings.counters().delivered(size(), acceptedOffsets.add(columnar.partition(), columnar.consumed()));
+        }
+        records.clear();
+        columnar = null;
+    }
+
+    int size() {
+        return columnar == null ? records.size() : columnar.rows().size();
+    }
+
     /** Returns the waiting records. The caller removes those that are done. */
     List<ConsumedRecord> records() {
+        if (columnar != null) {
+            columnar.rows().forEach(record -> records.add((ConsumedRecord) record));
+            columnar = null;
+        }
         return records;
     }
 
     /** Returns a copy for the connector. It may hold the records for long, and only a report needs their consumed bytes. */
     List<SinkRecord> toPut(@Nullable OpenStep step) {
-        List<SinkRecord> copy = new ArrayList<>(records.size());
-        for (ConsumedRecord record : records) {
+        if (columnar != null && step == null) {
+            return columnar.rows();
+        }
+        List<SinkRecord> copy = new ArrayList<>(size());
+        for (ConsumedRecord record : records()) {
             if (step == null || step.takes(record)) {
                 copy.add(settings.reportsErrants() ? record : record.plain());
             }
@@ -135,11 +181,11 @@ final class SinkBatch {
 
     /** Drops the records of a partition that is read again. */
     void drop(TopicPartition partition) {
-        records.removeIf(record -> record.readFrom().equals(partition));
+        records().removeIf(record -> record.readFrom().equals(partition));
     }
 
     void revoked(Collection<TopicPartition> partitions) {
-        records.removeIf(record -> partitions.contains(record.readFrom()));
+        records().removeIf(record -> partitions.contains(record.readFrom()));
         dead.remove(partitions);
     }
 }

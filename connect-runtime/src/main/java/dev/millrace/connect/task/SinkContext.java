@@ -45,6 +45,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private volatile boolean commitRequested;
     private volatile boolean reporterTaken;
     private boolean wholeTransactions;
+    private boolean prefersBatches;
     private @Nullable SinkStep step;
     private Set<String> completed = Set.of();
 
@@ -157,6 +158,15 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     @Override
     public boolean exists(TopicPartition partition) {
         return partition.partition() < consumer.partitionsFor(partition.topic()).size();
+    }
+
+    @Override
+    public void preferBatches() {
+        prefersBatches = true;
+    }
+
+    boolean prefersBatches() {
+        return prefersBatches;
     }
 
     @Override

@@ -127,7 +127,7 @@ final class SinkDelivery {
             redeliverIn(waitMs);
             return;
         }
-        if (!input.batch.records().isEmpty()) {
+        if (input.batch.size() > 0) {
             redeliverIn(waitMs);
             return;
         }
@@ -167,8 +167,7 @@ final class SinkDelivery {
             input.rewind();
             step = repeats ? input.steps.step() : null;
         }
-        input.batch.onAccepted(input.batch.records());
-        input.batch.records().clear();
+        input.batch.onAllAccepted();
     }
 
     private void put() {
@@ -183,8 +182,7 @@ final class SinkDelivery {
             }
             return;
         }
-        input.batch.onAccepted(input.batch.records());
-        input.batch.records().clear();
+        input.batch.onAllAccepted();
     }
 
     /** Completes replaced topics by an empty batch, once the connector has their records. */

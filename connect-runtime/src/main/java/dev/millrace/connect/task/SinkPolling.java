@@ -119,13 +119,18 @@ final class SinkPolling implements SinkSteps.Host {
             return Outcome.HELD;
         }
         if (!records.isEmpty()) {
-            settings.counters().undelivered(batch.records().size() + records.count());
+            settings.counters().undelivered(batch.size() + records.count());
         }
         try {
             for (TopicPartition partition : records.partitions()) {
                 List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
                 offsets.read(consumed.get(consumed.size() - 1));
-                batch.add(partition, consumed);
+                boolean mayBeColumns = context.prefersBatches()
+                        && !context.wantsWholeTransactions()
+                        && consumed.size() == records.count();
+                if (!mayBeColumns || !batch.addAsColumns(partition, consumed)) {
+                    batch.add(partition, consumed);
+                }
             }
         } catch (TaskStoppingException e) {
             offsets.unread(records);

@@ -1,6 +1,8 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.producer.RecordBlock;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -19,6 +21,16 @@ public interface SourceDelivery {
      * @throws org.apache.kafka.common.errors.RetriableException when the producer can't take it now
      */
     void send(SourceRecord original, ProducerRecord<byte[], byte[]> record);
+
+    /** Returns whether it can send rows without a record for each. */
+    default boolean takesBlocks() {
+        return false;
+    }
+
+    /** Sends converted rows, if it {@link #takesBlocks}. */
+    default void sendBlock(ColumnarSourceRecords originals, RecordBlock block) {
+        throw new UnsupportedOperationException("This delivery takes single records");
+    }
 
     /** Sends a dead letter in place of a record. The record's offset counts when the letter is written. */
     default void sendDeadLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter) {

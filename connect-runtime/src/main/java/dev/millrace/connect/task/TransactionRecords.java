@@ -1,7 +1,10 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.producer.RecordBlock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.producer.Callback;
@@ -56,6 +59,11 @@ final class TransactionRecords implements Callback {
             sent.largest = original;
             sent.largestBytes = bytes;
         }
+    }
+
+    void add(ColumnarSourceRecords originals, RecordBlock block) {
+        add(originals.get(block.largest()), block.record(block.largest(), null));
+        Objects.requireNonNull(byTopic.get(block.topic())).records += block.size() - 1;
     }
 
     /** Keeps the first refusal; later ones follow from it. */

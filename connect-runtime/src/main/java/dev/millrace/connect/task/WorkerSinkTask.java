@@ -121,7 +121,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         delivery.retry(nowMs);
         input.subscription.update(input.steps.hasTopics(), nowMs);
         boolean anythingCame = poll(nowMs);
-        settings.counters().undelivered(input.batch.records().size());
+        settings.counters().undelivered(input.batch.size());
         if (!input.context.wantsWholeTransactions() && isDelivering()) {
             delivery.completeWithoutStep(nowMs);
         }
@@ -129,7 +129,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (end != null && isDelivering() && input.steps.step() == null && !input.replaced.areUnderWay()) {
             approach(end, nowMs);
         }
-        lag.update(nowMs, input.batch.records().size());
+        lag.update(nowMs, input.batch.size());
         boolean settled = !anythingCame && !delivery.awaitsRetry() && !offsets.areUnderWay();
         if (settled && nowMs >= lastCommitMs + SinkPolling.POLL_MS_MAX && offsets.areBehind()) {
             // There is time to commit now, and an early commit leaves less to deliver again after a crash.

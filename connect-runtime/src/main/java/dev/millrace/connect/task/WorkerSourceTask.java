@@ -4,6 +4,8 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.producer.RecordBlock;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class WorkerSourceTask implements WorkerTask {
     private final TopicsInUse topicsInUse;
     private final LongConsumer topicCheck;
     private final Vitals vitals;
+    private final boolean takesBatches;
 
     /** The events of the last poll that are not sent whole. */
     private final Queue<SourceEvent> batch = new ArrayDeque<>();
@@ -69,6 +72,13 @@ public final class WorkerSourceTask implements WorkerTask {
         this.topicsInUse = topicsInUse;
         this.topicCheck = topicCheck;
         this.vitals = settings.counters().vitals();
+        this.takesBatches = transformations.links().isEmpty()
+                && settings.deadLetters() == null
+                && converters.takeBatches()
+                && delivery.takesBlocks();
+        if (takesBatches && settings.task() instanceof TableSourceTask tables) {
+            tables.preferBatches();
+        }
     }
 
     @Override
@@ -156,7 +166,11 @@ public final class WorkerSourceTask implements WorkerTask {
                 continue;
             }
             if (rows == null) {
-                rows = ((SourceEvent.Rows) batch.element()).records().iterator();
+                List<SourceRecord> records = ((SourceEvent.Rows) batch.element()).records();
+                if (records instanceof ColumnarSourceRecords columns && sendWhole(columns)) {
+                    continue;
+                }
+                rows = records.iterator();
             }
             if (!send(rows)) {
                 return false;
@@ -164,6 +178,18 @@ public final class WorkerSourceTask implements WorkerTask {
             rows = null;
         }
         return true;
+    }
+
+    /** Returns false if the rows have to go one by one, as those that begin a topic do. */
+    private boolean sendWhole(ColumnarSourceRecords columns) {
+        RecordBlock block =
+                takesBatches && !columns.isEmpty() && columns.model().topic().equals(lastTopic)
+                        ? converters.toBlock(columns)
+                        : null;
+        if (block != null) {
+            delivery.sendBlock(columns, block);
+        }
+        return block != null;
     }
 
     private boolean send(Iterator<SourceRecord> records) {

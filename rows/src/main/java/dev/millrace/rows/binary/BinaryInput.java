@@ -143,15 +143,19 @@ public final class BinaryInput {
         if (length > DECIMAL_BYTES_MAX) {
             throw new ValueException("is a decimal of more than " + DECIMAL_BYTES_MAX + " bytes");
         }
+        return length > Long.BYTES
+                ? new BigDecimal(new BigInteger(bytes, skip(length), length), scale)
+                : BigDecimal.valueOf(readBigEndian(length), scale);
+    }
+
+    /** Reads a signed number of one to eight bytes. */
+    public long readBigEndian(int length) throws ValueException {
         int start = skip(length);
-        if (length > Long.BYTES) {
-            return new BigDecimal(new BigInteger(bytes, start, length), scale);
-        }
         long unscaled = bytes[start];
         for (int i = 1; i < length; i++) {
             unscaled = (unscaled << 8) | (bytes[start + i] & 0xff);
         }
-        return BigDecimal.valueOf(unscaled, scale);
+        return unscaled;
     }
 
     /** Reads the index of a union's branch or an enum's symbol. */

@@ -48,6 +48,15 @@ public final class BinaryOutput {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
+    public int size() {
+        return size;
+    }
+
+    /** Returns the buffer, which is valid up to {@link #size} until the next write. */
+    public byte[] array() {
+        return bytes;
+    }
+
     public void writeByte(int value) {
         reserve(1);
         bytes[size++] = (byte) value;
@@ -87,9 +96,13 @@ public final class BinaryOutput {
     }
 
     public void writeFixed(byte[] value) {
-        reserve(value.length);
-        System.arraycopy(value, 0, bytes, size, value.length);
-        size += value.length;
+        writeFixed(value, 0, value.length);
+    }
+
+    public void writeFixed(byte[] source, int start, int length) {
+        reserve(length);
+        System.arraycopy(source, start, bytes, size, length);
+        size += length;
     }
 
     public void writeBytes(byte[] value) {
@@ -126,7 +139,10 @@ public final class BinaryOutput {
             writeBytes(decimal.unscaledValue().toByteArray());
             return;
         }
-        long unscaled = decimal.scaleByPowerOfTen(decimal.scale()).longValue();
+        writeDecimal(decimal.scaleByPowerOfTen(decimal.scale()).longValue());
+    }
+
+    public void writeDecimal(long unscaled) {
         int length = (Long.SIZE - Long.numberOfLeadingZeros(unscaled < 0 ? ~unscaled : unscaled)) / 8 + 1;
         writeLong(length);
         reserve(length);

@@ -2,6 +2,7 @@ package dev.millrace.rows.connect;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.millrace.rows.contract.batch.ColumnVector;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,17 @@ public final class UnavailableValue {
             return map.size() == 1 && map.keySet().stream().allMatch(TEXT::equals);
         }
         return isScalar(value);
+    }
+
+    /** Returns whether one of the first values of a column is the placeholder. */
+    public static boolean isIn(ColumnVector column, int rows) {
+        for (int row = 0; row < rows && column.type().hasBytes(); row++) {
+            int length = column.length(row);
+            if ((length == TEXT.length() || length == HSTORE_JSON.length()) && isScalar(column.get(row))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isScalar(@Nullable Object value) {

@@ -3,6 +3,7 @@ package dev.millrace.rows.connect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.batch.FieldSetter;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Conversion;
 import java.time.ZoneOffset;

@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract;
 
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,9 @@ public interface TableSinkContext {
     default Set<String> requestWholeTransactions() {
         return Set.of();
     }
+
+    /** Asks for records as {@link ColumnarSinkRecords} wherever they can have that form. */
+    default void preferBatches() {}
 
     /** Returns the step of the present batch, in a sink that has requested whole transactions; null for records without positions. */
     default @Nullable SinkStep step() {

@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract;
 
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,16 @@ public abstract class TableSourceTask extends SourceTask implements Contact.Owne
     private final Contact contact = new Contact();
     private @Nullable String mirrorCluster;
     private Duration mirrorRetried = Duration.ZERO;
+    private boolean prefersBatches;
+
+    /** Tells the task before its start that the worker sends {@link SourceEvent.Rows} faster if their list is a {@link ColumnarSourceRecords}. */
+    public final void preferBatches() {
+        prefersBatches = true;
+    }
+
+    protected final boolean prefersBatches() {
+        return prefersBatches;
+    }
 
     /**
      * Tells the task before its start that the worker runs it as a mirror. The task then follows a log, or returns all rows or fails. For

@@ -47,11 +47,22 @@ public final class Unicode {
 
     /** Returns whether bytes are valid UTF-8. */
     public static boolean isUtf8(byte[] bytes) {
-        for (byte each : bytes) {
-            if (each < 0) {
-                return Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
-            }
+        return isUtf8(bytes, 0, bytes.length);
+    }
+
+    public static boolean isUtf8(byte[] bytes, int start, int end) {
+        if (isAscii(bytes, start, end)) {
+            return true;
         }
-        return true;
+        byte[] again = new String(bytes, start, end - start, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8);
+        return Arrays.equals(again, 0, again.length, bytes, start, end);
+    }
+
+    public static boolean isAscii(byte[] bytes, int start, int end) {
+        int bits = 0;
+        for (int i = start; i < end; i++) {
+            bits |= bytes[i];
+        }
+        return bits >= 0;
     }
 }

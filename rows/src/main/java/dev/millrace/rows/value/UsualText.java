@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UsualText {
 
+    /** Stands for a text that is no usual number. */
+    public static final long NONE = Long.MIN_VALUE;
+
     /** A long holds each number with this many digits. */
     private static final int NUMBER_LENGTH_MAX = 18;
 
@@ -37,10 +40,21 @@ public final class UsualText {
 
     /** Reads 12 or -12.50, with the scale that is written. Neither 007 nor -0 is usual: a decimal would lose the zeros or the sign. */
     public static @Nullable BigDecimal number(byte[] text, int start, int end, char point) {
+        int atPoint = start;
+        while (atPoint < end && text[atPoint] != point) {
+            atPoint++;
+        }
+        int scale = Math.max(0, end - 1 - atPoint);
+        long digits = digits(text, start, end, point, scale);
+        return digits == NONE ? null : BigDecimal.valueOf(digits, scale);
+    }
+
+    /** Returns the digits of such a number at a wanted scale; {@link #NONE} if they would be rounded, or might not fit a long. */
+    public static long digits(byte[] text, int start, int end, char point, int wantedScale) {
         int first = start < end && text[start] == '-' ? start + 1 : start;
         boolean hasLeadingZero = end - first > 1 && text[first] == '0' && text[first + 1] != point;
         if (first == end || end - first > NUMBER_LENGTH_MAX || hasLeadingZero) {
-            return null;
+            return NONE;
         }
         long digits = 0;
         int scale = 0;
@@ -50,10 +64,18 @@ public final class UsualText {
             } else if (text[i] == point && scale == 0 && i > first && i < end - 1) {
                 scale = end - 1 - i;
             } else {
-                return null;
+                return NONE;
             }
         }
-        return first > start && digits == 0 ? null : BigDecimal.valueOf(first == start ? digits : -digits, scale);
+        if ((first > start && digits == 0)
+                || scale > wantedScale
+                || end - first + wantedScale - scale > NUMBER_LENGTH_MAX) {
+            return NONE;
+        }
+        for (; scale < wantedScale; scale++) {
+            digits *= 10;
+        }
+        return first == start ? digits : -digits;
     }
 
     public static @Nullable Temporal time(String text) {

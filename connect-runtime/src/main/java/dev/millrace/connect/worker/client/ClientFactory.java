@@ -24,8 +24,8 @@ public final class ClientFactory {
 
     /** Creates a producer for the records of a source, which one thread at a time sends. */
     public static Producer<byte[], byte[]> sourceProducer(Map<String, Object> settings, Supplier<Admin> admins) {
-        return create(() -> BulkProducer.suits(settings)
-                ? new BulkProducer(settings, admins)
+        return create(() -> BatchProducer.suits(settings)
+                ? new BatchProducer(settings, admins)
                 : new SourceProducer(settings, admins));
     }
 

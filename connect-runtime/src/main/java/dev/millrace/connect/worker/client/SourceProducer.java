@@ -31,10 +31,17 @@ class SourceProducer extends KafkaProducer<byte[], byte[]> {
 
     @Override
     public final Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, @Nullable Callback callback) {
-        if (guard.needsFlushBefore(record)) {
+        maybeFlushBefore(record);
+        return append(record, callback);
+    }
+
+    /** Returns whether it has flushed. */
+    final boolean maybeFlushBefore(ProducerRecord<byte[], byte[]> record) {
+        boolean isNeeded = guard.needsFlushBefore(record);
+        if (isNeeded) {
             flush();
         }
-        return append(record, callback);
+        return isNeeded;
     }
 
     Future<RecordMetadata> append(ProducerRecord<byte[], byte[]> record, @Nullable Callback callback) {

@@ -2,8 +2,8 @@ package dev.millrace.rows.connect.document;
 
 import com.fasterxml.jackson.core.JsonParser;
 import dev.millrace.rows.ValueException;
-import dev.millrace.rows.connect.FieldSetter;
 import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.contract.batch.FieldSetter;
 import dev.millrace.rows.value.JsonReader;
 import java.io.IOException;
 import java.util.List;

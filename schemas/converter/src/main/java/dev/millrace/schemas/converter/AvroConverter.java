@@ -2,6 +2,9 @@ package dev.millrace.schemas.converter;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.batch.BatchConverter;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
@@ -22,7 +25,6 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
-import org.apache.kafka.connect.storage.Converter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * DataException} names its field. A registry that is away is a {@link RetriableException}. Thread-safe once it is configured.
  */
 @SuppressWarnings("NullAway.Init") // A plugin is configured after its construction.
-public final class AvroConverter implements Converter, Versioned {
+public final class AvroConverter implements BatchConverter, Versioned {
 
     private static final Logger LOG = LoggerFactory.getLogger(AvroConverter.class);
 
@@ -113,6 +115,18 @@ public final class AvroConverter implements Converter, Versioned {
         } catch (RegistryRefusedException | RegistryUnavailableException e) {
             throw registryFailure(e);
         }
+    }
+
+    @Override
+    public @Nullable ColumnVector fromRows(String topic, SchemaAndRows rows) {
+        return writers.write(topic, rows);
+    }
+
+    @Override
+    public @Nullable SchemaAndRows toRows(String topic, byte[][] records) {
+        return readers.lastReaderFor(topic, records[0]) instanceof PayloadReaders.Direct reader
+                ? reader.read(records)
+                : null;
     }
 
     /** Millrace's worker skips no record for these two, which it knows by Kafka's superclasses of their causes. */

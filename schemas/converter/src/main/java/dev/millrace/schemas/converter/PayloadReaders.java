@@ -3,6 +3,7 @@ package dev.millrace.schemas.converter;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.AvroEncoder;
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.TopicSchemas;
 import dev.millrace.schemas.client.WireReader.PayloadReader;
@@ -11,6 +12,7 @@ import dev.millrace.schemas.converter.type.MappingOptions;
 import dev.millrace.schemas.converter.write.RecordWriter;
 import org.apache.avro.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
+import org.jspecify.annotations.Nullable;
 
 /** Compiles the reader for each topic and Avro schema. Any thread. */
 final class PayloadReaders {
@@ -27,20 +29,40 @@ final class PayloadReaders {
         Schema wanted = schemas.readerSchema(topic, written);
         try {
             RecordReader own = RecordReader.of(written, options);
-            return wanted.equals(written) ? direct(topic, own) : resolving(topic, own, wanted);
+            if (!wanted.equals(written)) {
+                return resolving(topic, own, wanted);
+            }
+            return new Direct(topic, own, BatchPlan.of(own.schema(), written));
         } catch (ValueException e) {
             throw unreadable(topic, e);
         }
     }
 
-    private PayloadReader<SchemaAndValue> direct(String topic, RecordReader reader) {
-        return (record, offset) -> {
+    /** Reads records with the schema that they were written with. */
+    final class Direct implements PayloadReader<SchemaAndValue> {
+        private final String topic;
+        private final RecordReader reader;
+        private final @Nullable BatchPlan batches;
+
+        private Direct(String topic, RecordReader reader, @Nullable BatchPlan batches) {
+            this.topic = topic;
+            this.reader = reader;
+            this.batches = batches;
+        }
+
+        @Override
+        public SchemaAndValue read(byte[] record, int offset) {
             try {
                 return reader.read(record, offset);
             } catch (ValueException e) {
                 throw unreadable(topic, e);
             }
-        };
+        }
+
+        @Nullable
+        SchemaAndRows read(byte[][] records) {
+            return batches == null ? null : batches.read(records);
+        }
     }
 
     /** Writes each value again with the wanted schema. Avro's own resolution would ignore a changed scale or unit. */

@@ -3,6 +3,8 @@ package dev.millrace.schemas.converter;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.AvroEncoder;
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.schemas.client.TopicCache;
 import dev.millrace.schemas.client.TopicSchemas.Writing;
 import dev.millrace.schemas.client.WireFormat;
@@ -51,6 +53,15 @@ final class TopicWriters {
         }
     }
 
+    /** Takes rows only after a single value of their topic and schema object, which has registered that schema. */
+    @SuppressWarnings("ReferenceEquality")
+    synchronized @Nullable ColumnVector write(String topic, SchemaAndRows rows) {
+        Plan plan = lastPlan;
+        return plan != null && plan.batches != null && rows.schema().schema() == lastSchema && topic.equals(plan.topic)
+                ? plan.batches.write(rows.rows(), plan.id)
+                : null;
+    }
+
     /** A connector may change a builder between two records, so a schema with one is looked up for each record. */
     private Plan lookUp(String topic, @Nullable Schema schema) throws ValueException {
         Schema built = schema == null ? null : ConnectSchemas.built(schema);
@@ -74,6 +85,7 @@ final class TopicWriters {
         private org.apache.avro.@Nullable Schema own;
         private @Nullable AvroEncoder ownWriter;
         private @Nullable AvroEncoder writer;
+        private @Nullable BatchPlan batches;
         private int id;
         private @Nullable Plan wider;
 
@@ -108,6 +120,7 @@ final class TopicWriters {
             Writing writing = registration.of(topic, own);
             writer = writing.schema().equals(own) ? ownWriter : RecordWriter.of(schema, writing.schema(), options);
             id = writing.id();
+            batches = writing.schema().equals(own) ? BatchPlan.of(schema, own) : null;
             return writer;
         }
     }

@@ -8,6 +8,7 @@ import dev.millrace.connector.storage.source.config.FileRanges;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
 import java.util.HashMap;
@@ -72,6 +73,17 @@ public final class CsvRows implements RowCursor {
             }
             return shape.value(cells, warnings);
         }
+    }
+
+    @Override
+    public boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    public boolean addTo(RowBatch rows) {
+        RowCells cells = reader.cells();
+        return cells != null && shape.add(cells, rows, warnings);
     }
 
     /** Widens exact types for a row that their survey has not seen. Returns false if the row is malformed in any case. */

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink;
 
+import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -10,6 +11,11 @@ public interface FileLayout {
     interface RowWriter {
 
         void write(byte[] row) throws IOException;
+
+        /** Writes the batch of a {@link RowEncoder} that makes such. */
+        default void write(RowBatch rows) throws IOException {
+            throw new UnsupportedOperationException("This format takes single rows");
+        }
 
         /** Estimates the bytes of the file that the writer holds back. */
         default long pendingBytes() {

@@ -2,6 +2,7 @@ package dev.millrace.connector.storage.sink;
 
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TableWriter;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,6 +50,11 @@ final class FileTableWriter implements TableWriter {
         this.worker = TableSinkContext.of(context);
         this.clockMs = clockMs;
         SinkConfig config = format.config();
+        if (format.takesBatches()
+                && !config.fileName().dependsOnRecord()
+                && config.recordColumns().isWholeValue()) {
+            worker.preferBatches();
+        }
         probedMs = clockMs.getAsLong();
         var memory = new MemoryLimit(format.writerBytes()
                 + config.compression().writerBytes()
@@ -110,21 +116,13 @@ final class FileTableWriter implements TableWriter {
     /** @throws org.apache.kafka.connect.errors.RetriableException when the disk is full, or the store is unavailable */
     @Override
     public void write(Collection<SinkRecord> records) {
-        MemoryLimit memory = parts.memory();
         try {
-            if (partitions.values().stream().anyMatch(TableFile.class::isInstance)) {
+            boolean hasTables = partitions.values().stream().anyMatch(TableFile.class::isInstance);
+            if (hasTables) {
                 replaceTables();
-                for (SinkRecord record : records) {
-                    files(record).preview(record);
-                }
             }
-            SinkRecord previous = null;
-            PartitionOutput output = null;
-            for (SinkRecord record : records) {
-                output = output != null && haveSamePartition(record, previous) ? output : files(record);
-                previous = record;
-                memory.enforce(partitions.values());
-                memory.onTaken(output.add(record));
+            if (!(records instanceof ColumnarSinkRecords batch && addAll(batch))) {
+                addEach(List.copyOf(records), hasTables);
             }
             long waitMs = Long.MAX_VALUE;
             for (PartitionOutput files : partitions.values()) {
@@ -146,6 +144,29 @@ final class FileTableWriter implements TableWriter {
                 context.offset(partition, 0);
             }
         });
+    }
+
+    private boolean addAll(ColumnarSinkRecords batch) throws IOException {
+        SinkRecord first = batch.get(0);
+        parts.memory().enforce(partitions.values());
+        return files(first) instanceof PartitionFiles output && output.addAll(batch, first);
+    }
+
+    private void addEach(List<SinkRecord> records, boolean hasTables) throws IOException {
+        if (hasTables) {
+            for (SinkRecord record : records) {
+                files(record).preview(record);
+            }
+        }
+        MemoryLimit memory = parts.memory();
+        SinkRecord previous = null;
+        PartitionOutput output = null;
+        for (SinkRecord record : records) {
+            output = output != null && haveSamePartition(record, previous) ? output : files(record);
+            previous = record;
+            memory.enforce(partitions.values());
+            memory.onTaken(output.add(record));
+        }
     }
 
     private void tellOpenFiles() {

@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.sink;
 import dev.millrace.connector.storage.Compression;
 import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.StagedFile;
+import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +75,25 @@ final class OutputFile {
         records++;
     }
 
+    /** Adds rows to a file without a spool, unless it throws. */
+    void write(RowBatch rows) throws IOException {
+        drainedWriter().write(rows);
+        records += rows.size();
+    }
+
+    boolean isSpooled() {
+        return spooled != null;
+    }
+
     private void stream(byte[] row) throws IOException {
+        drainedWriter().write(row);
+    }
+
+    private FileLayout.RowWriter drainedWriter() throws IOException {
         if (buffer.size() >= BUFFER_BYTES) {
             buffer.drainTo(staged::write);
         }
-        writer().write(row);
+        return writer();
     }
 
     /** Writes the buffered rows, and releases their memory. */

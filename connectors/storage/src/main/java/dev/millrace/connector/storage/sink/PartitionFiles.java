@@ -4,6 +4,8 @@ import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
@@ -27,6 +29,9 @@ final class PartitionFiles extends PartitionOutput {
     private static final int GROUP_BYTES = 1 << 10;
     /** Records without a row that may be read again after a restart, before their offset is stored. */
     private static final long READ_AGAIN_MAX = 100_000;
+
+    /** A decimal has eight bytes in a batch, and up to seventeen in a file. */
+    private static final int STORED_PER_BYTE_MAX = 3;
 
     private final boolean nameDependsOnRecord;
     private final UnfinishedFiles open;
@@ -112,6 +117,30 @@ final class PartitionFiles extends PartitionOutput {
             finish();
         }
         return takenBytes;
+    }
+
+    /** Takes a whole batch, and returns true, if all its rows continue the open file and leave room in it. */
+    boolean addAll(ColumnarSinkRecords batch, SinkRecord first) throws IOException {
+        OutputFile file = !nameDependsOnRecord && first.topic().equals(lastTopic) ? open.get(lastGroup) : null;
+        if (file == null
+                || file.isSpooled()
+                || isFinishing
+                || first.originalKafkaOffset() < next
+                || !config.recordColumns().isWholeValue()) {
+            return false;
+        }
+        RowEncoder encoder = encoder(lastGroup, first);
+        RowBatch rows = file.layout().equals(encoder.layout()) ? encoder.encode(batch.values()) : null;
+        if (rows == null || limits.isFullWith(file, openRecords, rows.size(), STORED_PER_BYTE_MAX * rows.bytes())) {
+            return false;
+        }
+        SinkRecord last = batch.get(batch.size() - 1);
+        file.write(rows);
+        openRecords += rows.size();
+        next = last.originalKafkaOffset() + 1;
+        lastTimestamp = last.timestamp();
+        task.memory().onTaken(rows.bytes());
+        return true;
     }
 
     /** A deleted and recreated topic has other records at the known offsets. Skipping them would lose them silently. */

@@ -12,9 +12,13 @@ package dev.millrace.connector.storage.sink;
 record RollLimits(long records, long partitionRecords, long bytes, long ageMs, long idleMs) {
 
     boolean isFull(OutputFile file, long openRecords) {
-        return (records > 0 && file.records() >= records)
-                || (partitionRecords > 0 && openRecords >= partitionRecords)
-                || file.size() >= bytes;
+        return isFullWith(file, openRecords, 0, 0);
+    }
+
+    boolean isFullWith(OutputFile file, long openRecords, int moreRecords, long moreBytes) {
+        return (records > 0 && file.records() + moreRecords >= records)
+                || (partitionRecords > 0 && openRecords + moreRecords >= partitionRecords)
+                || file.size() + moreBytes >= bytes;
     }
 
     /** Returns the time until a file is finished, 0 or less when it is due. */

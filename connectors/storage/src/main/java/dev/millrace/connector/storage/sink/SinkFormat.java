@@ -20,4 +20,9 @@ public interface SinkFormat {
     default long writerBytes() {
         return 0;
     }
+
+    /** Returns whether its encoders take batches. */
+    default boolean takesBatches() {
+        return false;
+    }
 }

@@ -14,6 +14,10 @@ import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.rows.contract.batch.BatchSchema;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.contract.batch.RowBatch;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -52,6 +56,16 @@ public final class FileRecords implements Closeable {
 
     /** The last record, held until the next one or the end of the file shows whether it is the last. */
     private @Nullable SourceRecord held;
+
+    /** The last record that was made of a row, and its shape; null unless the next rows may form a batch like it. */
+    private @Nullable Model model;
+
+    private record Model(SourceRecord record, RecordShape shape, BatchSchema columns) {}
+
+    /** The file's current row, if it has ended a batch and still needs its record. */
+    private @Nullable RowCursor unbatched;
+
+    private int lastBatchRows;
 
     /** Thrown again at each call, since the row stays malformed. */
     private @Nullable ConnectException failure;
@@ -109,6 +123,62 @@ public final class FileRecords implements Closeable {
             offset.returned();
         }
         return record;
+    }
+
+    /** Adds as many of the next rows as fit one batch, which may be none. After an exception, the rows before it have been added. */
+    void addBatch(PolledRows polled, int rowsMax, long bytesMax) throws IOException {
+        Model like = model;
+        if (like == null || failure != null) {
+            return;
+        }
+        RowBatch rows = like.columns().newBatch(lastBatchRows);
+        var positions = new RowPositions(file, skipped, lastBatchRows);
+        try {
+            while (rows.size() < rowsMax && recordBytes < bytesMax && addRow(rows, positions)) {
+                lastBatchRows = rows.size();
+            }
+        } catch (ConnectException e) {
+            failure = e;
+        } finally {
+            if (rows.size() > 0) {
+                pass(like, rows, positions, polled);
+            }
+        }
+    }
+
+    private boolean addRow(RowBatch rows, RowPositions positions) throws IOException {
+        RowCursor row = file.next();
+        if (row == null || !row.addTo(rows)) {
+            unbatched = row;
+            model = null;
+            return false;
+        }
+        positions.add(row);
+        line = row.line();
+        recordBytes += row.recordBytes();
+        return true;
+    }
+
+    /** The batch follows the {@link #held} record, and its last row takes that one's place. */
+    private void pass(Model like, RowBatch rows, RowPositions positions, PolledRows polled) {
+        Supplier<ColumnarSourceRecords> batch = () -> new ColumnarSourceRecords(
+                like.record(),
+                like.shape().keys(rows),
+                new SchemaAndRows(like.columns(), rows),
+                positions::offsetAfter);
+        if (held != null) {
+            polled.add(held);
+            held = batch.get().get(rows.size() - 1);
+            rows.removeLastRow();
+        }
+        polled.add(batch.get());
+    }
+
+    private @Nullable RowCursor nextRow() throws IOException {
+        RowCursor row = unbatched;
+        unbatched = null;
+        model = null;
+        return row != null ? row : file.next();
     }
 
     private @Nullable SourceRecord nextRecord() throws IOException {
@@ -185,7 +255,7 @@ public final class FileRecords implements Closeable {
     /** Returns null at the present end of the file, and from the first {@link #failure} on. */
     private @Nullable SourceRecord nextUnlessFailed() throws IOException {
         try {
-            for (RowCursor row = failure == null ? file.next() : null; row != null; row = file.next()) {
+            for (RowCursor row = failure == null ? nextRow() : null; row != null; row = nextRow()) {
                 SourceRecord record = record(row);
                 if (record != null) {
                     recordBytes += row.recordBytes();
@@ -208,7 +278,7 @@ public final class FileRecords implements Closeable {
             }
             RecordShape shape = row.shape();
             line = row.line();
-            return new SourceRecord(
+            var record = new SourceRecord(
                     partition(),
                     offset(false),
                     config.topic(),
@@ -221,6 +291,10 @@ public final class FileRecords implements Closeable {
                             ? (Long) look.modified().toMillis()
                             : shape.timestamp(value),
                     metadata == null ? null : metadata.headers(row.line(), file.rows()));
+            BatchSchema columns =
+                    row.fillsBatches() && metadata == null && delivery == null ? shape.valueColumns() : null;
+            model = columns == null ? null : new Model(record, shape, columns);
+            return record;
         } catch (MalformedRowException e) {
             return malformed(row, e);
         }

@@ -12,7 +12,6 @@ import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,7 +119,7 @@ public abstract class FileSourceTask extends TableSourceTask {
             }
         }
         pauseLeftMs = typed.emptyPollWaitMs();
-        List<SourceRecord> batch = new ArrayList<>(typed.batchSize());
+        var batch = new PolledRows();
         reading.lock();
         try {
             FileQueue files = Objects.requireNonNull(queue, "the task has not been started");
@@ -150,7 +149,7 @@ public abstract class FileSourceTask extends TableSourceTask {
             reading.unlock();
         }
         idle = batch.isEmpty();
-        return SourceEvent.ofRows(batch);
+        return batch.events();
     }
 
     /** Has the next poll move or delete files: Connect may have one thread to commit the offsets of all tasks. */
@@ -211,7 +210,7 @@ public abstract class FileSourceTask extends TableSourceTask {
         }
     }
 
-    private void fill(FileQueue files, int batchSize, List<SourceRecord> batch) throws IOException {
+    private void fill(FileQueue files, int batchSize, PolledRows batch) throws IOException {
         if (current == null) {
             files.lookForMore();
         }
@@ -247,6 +246,11 @@ public abstract class FileSourceTask extends TableSourceTask {
             } else {
                 batch.add(record);
                 recordsRead++;
+                if (prefersBatches()) {
+                    int before = batch.size();
+                    records.addBatch(batch, batchSize - before, BATCH_BYTES_MAX - batchBytes);
+                    recordsRead += batch.size() - before;
+                }
                 batchBytes += records.takeRecordBytes();
             }
         }

@@ -2,6 +2,7 @@ package dev.millrace.connector.storage.source;
 
 import dev.millrace.connector.storage.source.config.FileRanges;
 import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.file.FileHead;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
@@ -190,6 +191,14 @@ public final class OpenFile implements Closeable {
 
     long unreadBytes() throws IOException {
         return file.bytes().unread();
+    }
+
+    long rowsHash() {
+        return rowsHash;
+    }
+
+    FileHead head() {
+        return file.head();
     }
 
     /** Returns the position after the last returned row. */

@@ -1,7 +1,7 @@
 package dev.millrace.schemas.converter.read;
 
 import dev.millrace.rows.avro.AvroDecoders;
-import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.contract.batch.FieldSetter;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.csv.format.Formulas;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,7 @@ public final class RowCells {
     private static final int NOTHING = -1;
 
     private final Charset charset;
+    private final boolean isUtf8;
     private final RowParser parser;
     private byte[] bytes = {};
     private int[] bounds = new int[32];
@@ -22,6 +25,7 @@ public final class RowCells {
 
     RowCells(Charset charset, RowParser parser) {
         this.charset = charset;
+        this.isUtf8 = charset.equals(StandardCharsets.UTF_8);
         this.parser = parser;
     }
 
@@ -61,6 +65,11 @@ public final class RowCells {
         }
         int start = start(column);
         return parser.edited(column, start == NOTHING ? null : new String(bytes, start, end(column) - start, charset));
+    }
+
+    /** Returns whether a cell's range of bytes is its text in UTF-8. */
+    boolean isVerbatim(int column) {
+        return isUtf8 && end(column) > start(column) && bytes[start(column)] != Formulas.GUARD;
     }
 
     public byte[] bytes() {

@@ -5,6 +5,7 @@ import dev.millrace.connector.storage.text.CharsetBytes;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.storage.text.Utf16Channel;
 import dev.millrace.rows.contract.problem.Text;
+import dev.millrace.rows.value.Unicode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
@@ -127,13 +128,7 @@ public final class RowReader {
     }
 
     private boolean isAscii() {
-        byte[] bytes = scanner.array();
-        int end = scanner.start() + scanner.length();
-        int bits = 0;
-        for (int i = scanner.start(); i < end; i++) {
-            bits |= bytes[i];
-        }
-        return bits >= 0;
+        return Unicode.isAscii(scanner.array(), scanner.start(), scanner.start() + scanner.length());
     }
 
     /** Sets the cells of a row that is not plain, or returns the reason why it has none. */

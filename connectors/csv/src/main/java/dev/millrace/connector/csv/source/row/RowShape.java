@@ -4,10 +4,13 @@ import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.FieldSetter;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
+import dev.millrace.rows.value.UsualText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -120,6 +123,39 @@ public final class RowShape {
             }
         }
         return value;
+    }
+
+    /** Adds a row's values to a batch. Returns false if the row is malformed, or has a value that no batch holds. */
+    public boolean add(RowCells row, RowBatch rows, ColumnWarnings warnings) {
+        if (row.count() != columnCount) {
+            return false;
+        }
+        int at = rows.nextRow();
+        try {
+            for (int i = 0; i < fields.length; i++) {
+                ColumnVector vector = rows.column(i);
+                if (!setFromBytes(i, row, vector, at) && !vector.set(at, fieldValue(i, row, warnings))) {
+                    return false;
+                }
+            }
+        } catch (MalformedRowException reportedByValue) {
+            return false;
+        }
+        rows.keepRow();
+        return true;
+    }
+
+    private boolean setFromBytes(int field, RowCells row, ColumnVector vector, int at) {
+        int column = columns[field];
+        if (column < 0 || row.isNull(column, nullText)) {
+            return false;
+        }
+        if (keepsText[field] && row.isVerbatim(column)) {
+            vector.setBytes(at, row.bytes(), row.start(column), row.end(column) - row.start(column));
+            return true;
+        }
+        long number = usual[field].asLong(row.bytes(), row.start(column), row.end(column));
+        return number != UsualText.NONE && vector.setLong(at, number);
     }
 
     private @Nullable Object fieldValue(int field, RowCells row, ColumnWarnings warnings) throws MalformedRowException {

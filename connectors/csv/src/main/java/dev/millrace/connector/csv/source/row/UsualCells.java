@@ -48,6 +48,13 @@ public record UsualCells(ValueType kind, char point, int scale, ZoneOffset offse
                 : number(bytes, start, end);
     }
 
+    /** Returns a whole number, or the digits of a decimal; {@link UsualText#NONE} for any other cell or type. */
+    long asLong(byte[] bytes, int start, int end) {
+        return kind == ValueType.INT64 || kind == ValueType.INT32 || kind == ValueType.DECIMAL
+                ? UsualText.digits(bytes, start, end, point, scale)
+                : UsualText.NONE;
+    }
+
     private @Nullable Object number(byte[] bytes, int start, int end) {
         BigDecimal number = UsualText.number(bytes, start, end, point);
         if (number == null) {

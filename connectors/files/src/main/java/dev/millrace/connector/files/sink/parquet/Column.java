@@ -126,7 +126,7 @@ abstract sealed class Column {
 
     static final class Scalar extends Column {
 
-        private final StoredType stored;
+        final StoredType stored;
         private final LoadedType loaded;
 
         Scalar(Type type, StoredType stored) {

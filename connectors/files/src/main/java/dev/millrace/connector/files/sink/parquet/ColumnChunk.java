@@ -1,5 +1,6 @@
 package dev.millrace.connector.files.sink.parquet;
 
+import dev.millrace.rows.contract.batch.ColumnVector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotat
 import org.apache.parquet.schema.PrimitiveComparator;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class ColumnChunk {
     private final ValuesWriter repetitions;
     private final ValuesWriter definitions;
     private final ValuesWriter values;
+    private final ByteBuffer longDecimal = ByteBuffer.allocate(2 * Long.BYTES);
 
     /** Decimals of one length have the order of their bytes, of which the first has a sign. Text has that order without a sign. */
     private final boolean isSigned;
@@ -66,36 +69,63 @@ final class ColumnChunk {
     void add(ByteBuffer row, int repetition, int definition) {
         addLevels(repetition, definition);
         switch (physical) {
-            case BOOLEAN -> {
-                boolean value = row.get() != 0;
-                values.writeBoolean(value);
-                statistics.updateStats(value);
-            }
-            case INT32 -> {
-                int value = row.getInt();
-                values.writeInteger(value);
-                statistics.updateStats(value);
-            }
-            case INT64 -> {
-                long value = row.getLong();
-                values.writeLong(value);
-                statistics.updateStats(value);
-            }
-            case FLOAT -> {
-                float value = row.getFloat();
-                values.writeFloat(value);
-                statistics.updateStats(value);
-            }
-            case DOUBLE -> {
-                double value = row.getDouble();
-                values.writeDouble(value);
-                statistics.updateStats(value);
-            }
+            case BOOLEAN -> addNumber(row.get());
+            case INT32, FLOAT -> addNumber(row.getInt());
+            case INT64, DOUBLE -> addNumber(row.getLong());
             default -> {
                 int length = row.getInt();
                 int start = row.position();
                 addBytes(row.array(), row.arrayOffset() + start, length);
                 row.position(start + length);
+            }
+        }
+    }
+
+    /** Adds some of the {@link StoredVectors} of a column at the top level. */
+    void add(ColumnVector vector, int from, int to) {
+        int definition = type.isRepetition(Type.Repetition.REQUIRED) ? 0 : 1;
+        for (int row = from; row < to; row++) {
+            if (vector.isNull(row)) {
+                addNull(0, 0);
+                continue;
+            }
+            addLevels(0, definition);
+            if (vector.type().hasBytes()) {
+                addBytes(vector.bytes(), vector.start(row), vector.length(row));
+            } else {
+                addNumber(vector.getLong(row));
+            }
+        }
+    }
+
+    /** @param number for a float its bits, and for a decimal its digits */
+    private void addNumber(long number) {
+        switch (physical) {
+            case BOOLEAN -> {
+                values.writeBoolean(number != 0);
+                statistics.updateStats(number != 0);
+            }
+            case INT32 -> {
+                values.writeInteger((int) number);
+                statistics.updateStats((int) number);
+            }
+            case INT64 -> {
+                values.writeLong(number);
+                statistics.updateStats(number);
+            }
+            case FLOAT -> {
+                float value = Float.intBitsToFloat((int) number);
+                values.writeFloat(value);
+                statistics.updateStats(value);
+            }
+            case DOUBLE -> {
+                double value = Double.longBitsToDouble(number);
+                values.writeDouble(value);
+                statistics.updateStats(value);
+            }
+            default -> {
+                longDecimal.putLong(0, number < 0 ? -1 : 0).putLong(Long.BYTES, number);
+                addBytes(longDecimal.array(), 0, longDecimal.capacity());
             }
         }
     }

@@ -14,6 +14,8 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.connect.Widening;
 import dev.millrace.rows.connect.WiderTypes;
+import dev.millrace.rows.contract.batch.RowBatch;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.rows.value.Conversion;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +111,11 @@ public final class ParquetSinkFormat implements SinkFormat {
         return new Encoder(isTable);
     }
 
+    @Override
+    public boolean takesBatches() {
+        return true;
+    }
+
     /** A full row group is copied to a buffer, which grows by doubling. */
     @Override
     public long writerBytes() {
@@ -173,6 +180,18 @@ public final class ParquetSinkFormat implements SinkFormat {
                 throw new BadRowException(e);
             }
             return row.toBytes();
+        }
+
+        @Override
+        public @Nullable RowBatch encode(SchemaAndRows values) {
+            if (isLoose || !values.schema().schema().equals(schema)) {
+                return null;
+            }
+            try {
+                return StoredVectors.of(values, layout.schema().columns());
+            } catch (ValueException reportedWithItsRecord) {
+                return null;
+            }
         }
 
         private void encode(SinkRecord record, RecordColumns columns, boolean widens)

@@ -2,6 +2,7 @@ package dev.millrace.connector.files.sink.parquet;
 
 import dev.millrace.connector.files.parquet.Codecs;
 import dev.millrace.connector.storage.sink.FileLayout;
+import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -61,8 +62,31 @@ final class RowGroups implements FileLayout.RowWriter {
             beginGroup();
         }
         Column.write(layout.schema().columns(), ByteBuffer.wrap(row), chunks);
-        unmeasuredBytes += row.length;
-        if (++rows % UNMEASURED_ROWS_MAX == 0 || unmeasuredBytes >= UNMEASURED_BYTES_MAX) {
+        onAdded(1, row.length);
+    }
+
+    @Override
+    public void write(RowBatch batch) throws IOException {
+        long rowBytes = batch.bytes() / batch.size();
+        for (int from = 0; from < batch.size(); ) {
+            if (pages == null) {
+                beginGroup();
+            }
+            long untilMeasured =
+                    Math.min(UNMEASURED_ROWS_MAX - rows % UNMEASURED_ROWS_MAX, 1 + UNMEASURED_BYTES_MAX / rowBytes);
+            int count = (int) Math.min(untilMeasured, batch.size() - from);
+            for (int i = 0; i < chunks.length; i++) {
+                chunks[i].add(batch.column(i), from, from + count);
+            }
+            onAdded(count, count * rowBytes);
+            from += count;
+        }
+    }
+
+    private void onAdded(int count, long bytes) throws IOException {
+        rows += count;
+        unmeasuredBytes += bytes;
+        if (rows % UNMEASURED_ROWS_MAX == 0 || unmeasuredBytes >= UNMEASURED_BYTES_MAX) {
             measure();
         }
     }

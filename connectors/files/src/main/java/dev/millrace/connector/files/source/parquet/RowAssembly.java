@@ -3,7 +3,7 @@ package dev.millrace.connector.files.source.parquet;
 import dev.millrace.connector.files.parquet.LoadedType;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
-import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.contract.batch.FieldSetter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

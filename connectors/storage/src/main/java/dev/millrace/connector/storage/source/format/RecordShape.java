@@ -5,6 +5,9 @@ import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.contract.batch.BatchSchema;
+import dev.millrace.rows.contract.batch.RowBatch;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.type.ValueType;
@@ -30,6 +33,8 @@ public final class RecordShape {
     private final boolean isKeyComposite;
     private final @Nullable Field timestampField;
     private final Schema valueSchema;
+    private final @Nullable BatchSchema valueColumns;
+    private final @Nullable BatchSchema keyColumns;
 
     /**
      * @param timestampField null for none
@@ -43,6 +48,13 @@ public final class RecordShape {
         this.keySchema = key.schema().apply(keyFields);
         this.isKeyComposite = keySchema != null && ConnectTypes.valueType(keySchema) == ValueType.STRUCT;
         this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
+        this.keyColumns = keySchema == null ? null : BatchSchema.of(keySchema);
+        boolean isKeyCopied = keySchema == null
+                || (keyColumns != null
+                        && keyColumns
+                                .columns()
+                                .equals(keyFields.stream().map(Field::schema).toList()));
+        this.valueColumns = isKeyCopied && timestampField == null ? BatchSchema.of(valueSchema) : null;
         if (this.timestampField != null
                 && !RECORD_TIMES.contains(ConnectTypes.valueType(this.timestampField.schema()))) {
             throw Code.INVALID_SETTING
@@ -55,6 +67,18 @@ public final class RecordShape {
 
     public Schema valueSchema() {
         return valueSchema;
+    }
+
+    /** Returns null if the records don't fit a batch, or if their keys or times need checks. */
+    public @Nullable BatchSchema valueColumns() {
+        return valueColumns;
+    }
+
+    /** Returns null for records without a key. */
+    public @Nullable SchemaAndRows keys(RowBatch values) {
+        return keyColumns == null
+                ? null
+                : new SchemaAndRows(keyColumns, values.select(keyFields.stream().mapToInt(Field::index)));
     }
 
     public List<String> keyNames() {

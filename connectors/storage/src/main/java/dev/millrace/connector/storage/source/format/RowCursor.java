@@ -1,6 +1,7 @@
 package dev.millrace.connector.storage.source.format;
 
 import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
@@ -13,6 +14,16 @@ public interface RowCursor extends Closeable {
     boolean next() throws IOException;
 
     Struct value() throws MalformedRowException;
+
+    /** Returns whether the format has {@link #addTo}. */
+    default boolean fillsBatches() {
+        return false;
+    }
+
+    /** Adds the row to a batch in the shape of the last value. Returns false for a row that needs {@link #value}, such as a malformed one. */
+    default boolean addTo(RowBatch rows) {
+        return false;
+    }
 
     /** Returns the shape of the last value. */
     RecordShape shape();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares with Kafka's own producer, on a real broker. */
-class BulkProducerTest {
+class BatchProducerTest {
 
     private static final int PARTITIONS = 3;
     private static final int BATCH_BYTES = 4_000;
@@ -113,7 +113,7 @@ class BulkProducerTest {
         new Random(1).nextBytes(large);
         List<Future<RecordMetadata>> refused = new ArrayList<>();
         List<Future<RecordMetadata>> taken = new ArrayList<>();
-        try (var producer = isBulk ? bulk(settings) : new SourceProducer(settings, BulkProducerTest::admin)) {
+        try (var producer = isBulk ? bulk(settings) : new SourceProducer(settings, BatchProducerTest::admin)) {
             for (int i = 0; i < 2; i++) {
                 refused.add(producer.send(new ProducerRecord<>("narrow", large)));
                 taken.add(producer.send(new ProducerRecord<>("narrow", new byte[1])));
@@ -128,10 +128,10 @@ class BulkProducerTest {
 
     @Test
     void is_not_for_a_producer_with_plugins_or_with_requests_below_a_batch() {
-        assertThat(BulkProducer.suits(Map.of())).isTrue();
-        assertThat(BulkProducer.suits(Map.of("partitioner.class", "a.B"))).isFalse();
-        assertThat(BulkProducer.suits(Map.of("interceptor.classes", "a.B"))).isFalse();
-        assertThat(BulkProducer.suits(Map.of("max.request.size", "1000"))).isFalse();
+        assertThat(BatchProducer.suits(Map.of())).isTrue();
+        assertThat(BatchProducer.suits(Map.of("partitioner.class", "a.B"))).isFalse();
+        assertThat(BatchProducer.suits(Map.of("interceptor.classes", "a.B"))).isFalse();
+        assertThat(BatchProducer.suits(Map.of("max.request.size", "1000"))).isFalse();
     }
 
     /** Returns the metadata of the committed records, without their offsets: an abort drops the records that it finds unsent. */
@@ -199,8 +199,8 @@ class BulkProducerTest {
         return partitions;
     }
 
-    private static BulkProducer bulk(Map<String, Object> settings) {
-        return new BulkProducer(settings, BulkProducerTest::admin);
+    private static BatchProducer bulk(Map<String, Object> settings) {
+        return new BatchProducer(settings, BatchProducerTest::admin);
     }
 
     private static Admin admin() {

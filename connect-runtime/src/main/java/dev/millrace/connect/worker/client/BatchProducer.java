@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.producer.BlockAppender;
+import dev.millrace.rows.producer.RecordBlock;
 import java.lang.reflect.Field;
 import java.util.Deque;
 import java.util.HashMap;
@@ -7,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Callback;
@@ -24,14 +28,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Kafka's producer, with its work for topic and transaction done once a batch. The first record of a batch takes the usual way: that
  * renews the metadata, reserves memory, adds the partition to the transaction and reports its failure. Later records join that batch
- * while it is open. Sequences, retries, splits and the connection remain Kafka's.
+ * while it is open, one by one or as a {@link RecordBlock}. Sequences, retries, splits and the connection remain Kafka's.
  *
  * <p>One thread at a time may send.
  */
-final class BulkProducer extends SourceProducer {
+final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
 
     private final Metadata cluster = part("metadata", Metadata.class);
     private final RecordAccumulator batches = part("accumulator", RecordAccumulator.class);
+    private final BlockAppender appender = new BlockAppender();
     private final int batchBytes;
     private final Map<String, Topic> topics = new HashMap<>();
     private @Nullable Topic lastTopic;
@@ -92,7 +97,7 @@ final class BulkProducer extends SourceProducer {
         }
     }
 
-    BulkProducer(Map<String, Object> settings, Supplier<Admin> admins) {
+    BatchProducer(Map<String, Object> settings, Supplier<Admin> admins) {
         super(settings, admins);
         this.batchBytes = RecordClients.number(settings, ProducerConfig.BATCH_SIZE_CONFIG);
     }
@@ -119,6 +124,63 @@ final class BulkProducer extends SourceProducer {
         int index = given != null ? given : count == 1 ? 0 : BuiltInPartitioner.partitionForKey(record.key(), count);
         Future<RecordMetadata> joined = join(topic, index, record, callback);
         return joined != null ? joined : super.append(record, callback);
+    }
+
+    @Override
+    public void send(RecordBlock block, Callback callback) {
+        Topic topic = topic(block.topic());
+        int count = topic.partitions.length;
+        Integer given = block.partition();
+        ColumnVector keys = block.keys();
+        int[] rows = IntStream.range(0, block.size()).toArray();
+        if (count == 0
+                || (given != null && given >= count)
+                || maybeFlushBefore(block.record(block.largest(), null))
+                || maybeFlushBefore(block.record(block.smallest(), null))) {
+            for (int row : rows) {
+                var unused = send(block.record(row, given), callback);
+            }
+        } else if (given != null || count == 1) {
+            send(block, rows, given == null ? 0 : given, callback);
+        } else if (keys == null) {
+            if (topic.turnBytes >= batchBytes) {
+                topic.moveOn(cluster.fetch());
+            }
+            topic.turnBytes += block.bytes();
+            send(block, rows, topic.turn, callback);
+        } else {
+            Map<Integer, IntStream.Builder> byPartition = new HashMap<>();
+            for (int row : rows) {
+                byPartition
+                        .computeIfAbsent(
+                                BuiltInPartitioner.partitionForKey(keys.copyOfBytes(row), count),
+                                first -> IntStream.builder())
+                        .add(row);
+            }
+            byPartition.forEach((partition, own) -> send(block, own.build().toArray(), partition, callback));
+        }
+    }
+
+    /** The last row takes the usual way too, which tells the partition's end, or the transaction's failure. */
+    private void send(RecordBlock block, int[] rows, int partition, Callback callback) {
+        var id = new TopicPartition(block.topic(), partition);
+        int last = rows.length - 1;
+        for (int next = 0; next <= last; ) {
+            Deque<ProducerBatch> queue = batches.getDeque(id);
+            int joined = 0;
+            if (queue != null && next < last) {
+                synchronized (queue) {
+                    ProducerBatch open = queue.peekLast();
+                    joined = open == null
+                            ? 0
+                            : appender.append(open, block, rows, next, last, System.currentTimeMillis());
+                }
+            }
+            next += joined;
+            if (joined == 0) {
+                var unused = super.append(block.record(rows[next++], partition), callback);
+            }
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // Each version of the metadata is one object.

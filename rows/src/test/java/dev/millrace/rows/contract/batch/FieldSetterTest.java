@@ -1,4 +1,4 @@
-package dev.millrace.rows.connect;
+package dev.millrace.rows.contract.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

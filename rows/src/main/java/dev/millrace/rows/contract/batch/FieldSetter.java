@@ -1,4 +1,4 @@
-package dev.millrace.rows.connect;
+package dev.millrace.rows.contract.batch;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -1,0 +1,66 @@
+package dev.millrace.rows.contract.batch;
+
+import java.util.AbstractList;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/** A source's records of one topic, schema and source partition, without headers. A record is made only when it is asked for. One thread at a time. */
+public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
+    private final SourceRecord model;
+    private final @Nullable SchemaAndRows keys;
+    private final SchemaAndRows values;
+    private final IntFunction<Map<String, ?>> offsets;
+
+    /**
+     * @param model has the source partition, the topic, the partition and the timestamp of all rows
+     * @param offsets returns the source offset after a row
+     */
+    public ColumnarSourceRecords(
+            SourceRecord model,
+            @Nullable SchemaAndRows keys,
+            SchemaAndRows values,
+            IntFunction<Map<String, ?>> offsets) {
+        this.model = model;
+        this.keys = keys;
+        this.values = values;
+        this.offsets = offsets;
+    }
+
+    public SourceRecord model() {
+        return model;
+    }
+
+    public @Nullable SchemaAndRows keys() {
+        return keys;
+    }
+
+    public SchemaAndRows values() {
+        return values;
+    }
+
+    public Map<String, ?> lastOffset() {
+        return offsets.apply(size() - 1);
+    }
+
+    @Override
+    public int size() {
+        return values.rows().size();
+    }
+
+    @Override
+    public SourceRecord get(int row) {
+        return new SourceRecord(
+                model.sourcePartition(),
+                offsets.apply(Objects.checkIndex(row, size())),
+                model.topic(),
+                model.kafkaPartition(),
+                keys == null ? null : keys.schema().schema(),
+                keys == null ? null : keys.value(row),
+                values.schema().schema(),
+                values.value(row),
+                model.timestamp());
+    }
+}

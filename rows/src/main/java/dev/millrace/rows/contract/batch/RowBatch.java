@@ -1,0 +1,68 @@
+package dev.millrace.rows.contract.batch;
+
+import java.util.stream.IntStream;
+
+/** Rows as columns of primitives. To add a row, set each column at {@link #nextRow}, and call {@link #keepRow}. One thread at a time. */
+public final class RowBatch {
+    private final ColumnVector[] columns;
+    private int capacity;
+    private int size;
+
+    /** @param capacity that of the columns */
+    public RowBatch(ColumnVector[] columns, int capacity) {
+        this.columns = columns;
+        this.capacity = capacity;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    public int width() {
+        return columns.length;
+    }
+
+    public ColumnVector column(int index) {
+        return columns[index];
+    }
+
+    /** Makes room for a row, and returns its index. */
+    public int nextRow() {
+        if (size == capacity) {
+            capacity = 2 * capacity + 1;
+            for (ColumnVector column : columns) {
+                column.resize(capacity);
+            }
+        }
+        return size;
+    }
+
+    public void keepRow() {
+        size++;
+    }
+
+    public void removeLastRow() {
+        size--;
+    }
+
+    /** Returns a view of some columns of the present rows, for reading. */
+    public RowBatch select(IntStream indexes) {
+        return with(indexes.mapToObj(this::column).toArray(ColumnVector[]::new));
+    }
+
+    /** Returns as many rows in other columns, for reading. */
+    public RowBatch with(ColumnVector[] others) {
+        var view = new RowBatch(others, size);
+        view.size = size;
+        return view;
+    }
+
+    /** Returns the size of the values. */
+    public long bytes() {
+        long bytes = (long) size * columns.length * Long.BYTES;
+        for (ColumnVector column : columns) {
+            bytes += column.usedBytes();
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.millrace.rows.producer;
+
+import static org.apache.kafka.common.utils.ByteUtils.sizeOfVarint;
+import static org.apache.kafka.common.utils.ByteUtils.sizeOfVarlong;
+
+import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+
+/** The keys and values of many records for one topic, with one timestamp and no headers. */
+public final class RecordBlock {
+    /** A producer that takes blocks within a transaction. */
+    public interface Sender {
+        /** @param callback gets the results of some records, among them the last of each partition; the commit fails if any other does */
+        void send(RecordBlock block, Callback callback);
+    }
+
+    private final String topic;
+    private final @Nullable Integer partition;
+    private final @Nullable Long timestamp;
+    private final @Nullable ColumnVector keys;
+    private final ColumnVector values;
+    private final int size;
+    private int smallest;
+    private int largest;
+
+    public RecordBlock(
+            String topic,
+            @Nullable Integer partition,
+            @Nullable Long timestamp,
+            @Nullable ColumnVector keys,
+            ColumnVector values,
+            int size) {
+        this.topic = topic;
+        this.partition = partition;
+        this.timestamp = timestamp;
+        this.keys = keys;
+        this.values = values;
+        this.size = size;
+        for (int row = 1; row < size; row++) {
+            smallest = bytes(row) < bytes(smallest) ? row : smallest;
+            largest = bytes(row) > bytes(largest) ? row : largest;
+        }
+    }
+
+    public String topic() {
+        return topic;
+    }
+
+    public @Nullable Integer partition() {
+        return partition;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /** Returns the row of the smallest record. */
+    public int smallest() {
+        return smallest;
+    }
+
+    /** Returns the row of the largest record. */
+    public int largest() {
+        return largest;
+    }
+
+    public @Nullable ColumnVector keys() {
+        return keys;
+    }
+
+    /** Returns the size of all keys and values. */
+    public long bytes() {
+        return (keys == null ? 0L : keys.usedBytes()) + values.usedBytes();
+    }
+
+    public int bytes(int row) {
+        return (keys == null ? 0 : keys.length(row)) + values.length(row);
+    }
+
+    public ProducerRecord<byte[], byte[]> record(int row, @Nullable Integer chosenPartition) {
+        return new ProducerRecord<>(
+                topic,
+                chosenPartition,
+                timestamp,
+                keys == null ? null : keys.copyOfBytes(row),
+                values.copyOfBytes(row));
+    }
+
+    /** Writes a record as it stands in a batch of Kafka, whose varints are those of Avro. */
+    void write(int row, long timestampDelta, int offsetDelta, BinaryOutput out) {
+        int keyLength = keys == null ? -1 : keys.length(row);
+        int valueLength = values.length(row);
+        out.writeLong(2L
+                + sizeOfVarlong(timestampDelta)
+                + sizeOfVarint(offsetDelta)
+                + sizeOfVarint(keyLength)
+                + sizeOfVarint(valueLength)
+                + bytes(row));
+        out.writeByte(0); // The attributes.
+        out.writeLong(timestampDelta);
+        out.writeLong(offsetDelta);
+        out.writeLong(keyLength);
+        if (keys != null) {
+            out.writeFixed(keys.bytes(), keys.start(row), keyLength);
+        }
+        out.writeLong(valueLength);
+        out.writeFixed(values.bytes(), values.start(row), valueLength);
+        out.writeByte(0); // The number of headers.
+    }
+}
