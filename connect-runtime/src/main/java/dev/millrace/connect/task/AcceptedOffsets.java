@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +46,17 @@ final class AcceptedOffsets {
     }
 
     /** The same for records of one partition. */
-    int add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+    int add(FetchedBlock records) {
+        TopicPartition partition = records.partition();
         long known = highest.getOrDefault(partition, -1L);
-        long last = records.get(records.size() - 1).offset();
+        long last = records.offset(records.size() - 1);
         highest.put(partition, Math.max(known, last));
         ends.put(partition, last + 1);
-        return (int)
-                records.stream().takeWhile(record -> record.offset() <= known).count();
+        int repeated = 0;
+        while (repeated < records.size() && records.offset(repeated) <= known) {
+            repeated++;
+        }
+        return repeated;
     }
 
     /** Returns the offset after the last record that the connector has confirmed as written; 0 if that is not known. */

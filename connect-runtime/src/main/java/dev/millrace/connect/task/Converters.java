@@ -2,13 +2,13 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.contract.batch.BatchConverter;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.rows.producer.RecordBlock;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -115,27 +115,16 @@ public final class Converters {
                         batch.size());
     }
 
-    /** Returns null if the records have to be converted one by one. They are of one partition, and the converters {@link #takeBatches}. */
+    /** Returns null if the records have to be converted one by one. The converters must {@link #takeBatches}. */
     @Nullable
-    ColumnarSinkRecords toRows(List<ConsumerRecord<byte[], byte[]>> records) {
-        String topic = records.get(0).topic();
-        boolean hasKeys = records.get(0).key() != null;
-        byte[][] keyBytes = new byte[records.size()][];
-        byte[][] valueBytes = new byte[records.size()][];
-        for (int row = 0; row < valueBytes.length; row++) {
-            ConsumerRecord<byte[], byte[]> record = records.get(row);
-            if (record.value() == null
-                    || hasKeys != (record.key() != null)
-                    || record.headers().toArray().length > 0) {
-                return null;
-            }
-            keyBytes[row] = record.key();
-            valueBytes[row] = record.value();
-        }
-        if (hasKeys && ((BatchConverter) keys).toRows(topic, keyBytes) == null) {
+    ColumnarSinkRecords toRows(FetchedBlock records) {
+        String topic = records.partition().topic();
+        ColumnVector keyBytes = records.keys();
+        if (records.hasHeaders()
+                || (keyBytes != null && ((BatchConverter) keys).toRows(topic, keyBytes, records.size()) == null)) {
             return null;
         }
-        SchemaAndRows rows = ((BatchConverter) values).toRows(topic, valueBytes);
+        SchemaAndRows rows = ((BatchConverter) values).toRows(topic, records.values(), records.size());
         return rows == null ? null : new ColumnarSinkRecords(rows, row -> fromBroker(records.get(row)));
     }
 

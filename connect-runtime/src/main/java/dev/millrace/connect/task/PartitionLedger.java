@@ -1,12 +1,11 @@
 package dev.millrace.connect.task;
 
-import java.util.List;
+import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * Counts the records that a sink reads from one partition. A record counts once, however often a rewind, a retry or a
@@ -68,8 +67,10 @@ final class PartitionLedger {
         return count(offset);
     }
 
-    synchronized void onRead(List<ConsumerRecord<byte[], byte[]>> records) {
-        records.forEach(record -> count(record.offset()));
+    synchronized void onRead(FetchedBlock records) {
+        for (int row = 0; row < records.size(); row++) {
+            count(records.offset(row));
+        }
     }
 
     private boolean count(long offset) {

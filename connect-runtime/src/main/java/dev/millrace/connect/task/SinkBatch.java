@@ -5,6 +5,7 @@ import dev.millrace.connect.mirror.WithheldKeys.Outcome;
 import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.OpenStep;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,8 +32,7 @@ final class SinkBatch {
     /** Waits in place of {@link #records}, until one of them is needed. */
     private @Nullable Columnar columnar;
 
-    private record Columnar(
-            TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed, ColumnarSinkRecords rows) {}
+    private record Columnar(FetchedBlock consumed, ColumnarSinkRecords rows) {}
 
     SinkBatch(
             SinkTaskSettings settings,
@@ -52,18 +52,21 @@ final class SinkBatch {
         this.topicsInUse = topicsInUse;
     }
 
+    boolean takesColumns() {
+        return transformations.links().isEmpty() && converters.takeBatches();
+    }
+
     /** Takes a whole poll as columns, and returns true, unless a record of it needs a look of its own. */
-    boolean addAsColumns(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
+    boolean addAsColumns(FetchedBlock consumed) {
+        TopicPartition partition = consumed.partition();
         boolean isPlain = size() == 0
-                && transformations.links().isEmpty()
-                && converters.takeBatches()
                 && !partition.topic().equals(settings.recovery().replayTopic())
-                && !dead.hasLetterFrom(partition, consumed.get(0).offset());
+                && !dead.hasLetterFrom(partition, consumed.offset(0));
         ColumnarSinkRecords rows = isPlain ? converters.toRows(consumed) : null;
         if (rows != null) {
             topicsInUse.add(partition.topic());
             settings.counters().ledger().of(partition).onRead(consumed);
-            columnar = new Columnar(partition, consumed, rows);
+            columnar = new Columnar(consumed, rows);
         }
         return rows != null;
     }
@@ -146,7 +149,7 @@ final class SinkBatch {
         if (columnar == null) {
             onAccepted(records);
         } else {
-            settings.counters().delivered(size(), acceptedOffsets.add(columnar.partition(), columnar.consumed()));
+            settings.counters().delivered(size(), acceptedOffsets.add(columnar.consumed()));
         }
         records.clear();
         columnar = null;

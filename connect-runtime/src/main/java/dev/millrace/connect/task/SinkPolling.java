@@ -4,6 +4,8 @@ import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.whole.SinkSteps;
 import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.rows.consumer.BlockCollector;
+import dev.millrace.rows.consumer.FetchedBlock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +57,7 @@ final class SinkPolling implements SinkSteps.Host {
     private final SinkTaskSettings settings;
     private final Consumer<byte[], byte[]> consumer;
     private final TaskClock clock;
+    private @Nullable BlockCollector blocks;
 
     SinkPolling(
             SinkTaskSettings settings,
@@ -92,6 +96,20 @@ final class SinkPolling implements SinkSteps.Host {
                 new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, whole.corrections());
     }
 
+    /** Follows the wishes that the connector has stated in its start. */
+    void onStarted() {
+        if (context.prefersBatches() && batch.takesColumns()) {
+            blocks = BlockCollector.installIn(consumer);
+        }
+    }
+
+    void close() {
+        if (blocks != null) {
+            blocks.close();
+        }
+        consumer.close();
+    }
+
     /** @param isDelivering whether the task is neither paused nor waiting for a retry */
     Outcome poll(long nowMs, long untilMs, boolean isDelivering) {
         long timeoutMs = context.takeTimeout(untilMs - nowMs);
@@ -125,10 +143,8 @@ final class SinkPolling implements SinkSteps.Host {
             for (TopicPartition partition : records.partitions()) {
                 List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
                 offsets.read(consumed.get(consumed.size() - 1));
-                boolean mayBeColumns = context.prefersBatches()
-                        && !context.wantsWholeTransactions()
-                        && consumed.size() == records.count();
-                if (!mayBeColumns || !batch.addAsColumns(partition, consumed)) {
+                FetchedBlock block = blocks == null || context.wantsWholeTransactions() ? null : blocks.lastBlock();
+                if (block == null || !batch.addAsColumns(block)) {
                     batch.add(partition, consumed);
                 }
             }

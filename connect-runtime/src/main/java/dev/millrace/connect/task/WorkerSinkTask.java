@@ -83,6 +83,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void startTask(long nowMs) {
         instance.start();
+        input.onStarted();
         consumer.metrics().forEach((name, metric) -> {
             // A consumer retries silently. Its heartbeats are answered also while it fetches nothing.
             if (name.name().equals("response-total") && name.group().equals("consumer-metrics")) {
@@ -317,7 +318,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         try {
             instance.task().stop();
         } finally {
-            consumer.close();
+            input.close();
             transformations.close();
         }
     }

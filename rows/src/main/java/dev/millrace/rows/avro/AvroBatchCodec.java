@@ -69,15 +69,17 @@ public final class AvroBatchCodec {
             }
         }
         var out = new BinaryOutput(Math.toIntExact(rows.bytes() + (long) rows.size() * prefix.length));
-        int[] ends = new int[rows.size()];
-        for (int row = 0; row < ends.length; row++) {
+        var written = new ColumnVector(VectorType.BYTES, 0, rows.size());
+        for (int row = 0; row < rows.size(); row++) {
+            int start = out.size();
             out.writeFixed(prefix);
             if (!write(rows, row, out)) {
                 return null;
             }
-            ends[row] = out.size();
+            written.setRange(row, start, out.size() - start);
         }
-        return ColumnVector.ofBytes(out.array(), ends);
+        written.share(out.array());
+        return written;
     }
 
     private boolean write(RowBatch rows, int row, BinaryOutput out) {
@@ -108,9 +110,9 @@ public final class AvroBatchCodec {
         return true;
     }
 
-    /** Adds the row in the bytes from an offset to their end. Returns false if the columns can't hold it. */
-    public boolean read(byte[] record, int offset, RowBatch rows) throws ValueException {
-        var in = new BinaryInput(record, offset);
+    /** Adds the row in a range of bytes. Returns false if the columns can't hold it. */
+    public boolean read(byte[] record, int start, int end, RowBatch rows) throws ValueException {
+        var in = BinaryInput.ofRange(record, start, end);
         int row = rows.nextRow();
         for (int i = 0; i < slots.length; i++) {
             if (slots[i].nullIndex != NO_UNION && in.readIndex(2) == slots[i].nullIndex) {

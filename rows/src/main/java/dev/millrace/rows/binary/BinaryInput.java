@@ -25,6 +25,7 @@ public final class BinaryInput {
     private static final int DECIMAL_BYTES_MAX = 65_536;
 
     private final byte[] bytes;
+    private final int end;
     private final int depthMax;
     private int position;
     private long items;
@@ -35,13 +36,23 @@ public final class BinaryInput {
     }
 
     public BinaryInput(byte[] bytes, int position, int depthMax) {
+        this(bytes, position, bytes.length, depthMax);
+    }
+
+    /** Reads a record that ends within its array. */
+    public static BinaryInput ofRange(byte[] bytes, int start, int end) {
+        return new BinaryInput(bytes, start, end, DEPTH_MAX);
+    }
+
+    private BinaryInput(byte[] bytes, int position, int end, int depthMax) {
+        this.end = end;
         this.depthMax = depthMax;
         this.bytes = bytes;
         this.position = position;
     }
 
     public int remaining() {
-        return bytes.length - position;
+        return end - position;
     }
 
     public int readByte() throws ValueException {
@@ -209,10 +220,10 @@ public final class BinaryInput {
 
     /** Skips the next bytes if they equal the expected ones. */
     public boolean skipIfNext(byte[] expected) {
-        int end = position + expected.length;
-        boolean isEqual = end <= bytes.length && Arrays.equals(bytes, position, end, expected, 0, expected.length);
+        int after = position + expected.length;
+        boolean isEqual = after <= end && Arrays.equals(bytes, position, after, expected, 0, expected.length);
         if (isEqual) {
-            position = end;
+            position = after;
         }
         return isEqual;
     }

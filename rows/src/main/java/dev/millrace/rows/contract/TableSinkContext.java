@@ -41,7 +41,7 @@ public interface TableSinkContext {
         return Set.of();
     }
 
-    /** Asks for records as {@link ColumnarSinkRecords} wherever they can have that form. */
+    /** Asks for records as {@link ColumnarSinkRecords} wherever they can have that form. Call it in the task's start. */
     default void preferBatches() {}
 
     /** Returns the step of the present batch, in a sink that has requested whole transactions; null for records without positions. */

@@ -1,9 +1,9 @@
 package dev.millrace.rows.producer;
 
+import dev.millrace.rows.ClientFields;
 import dev.millrace.rows.binary.BinaryOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Collections;
 import java.util.List;
@@ -24,15 +24,19 @@ public final class BlockAppender {
     /** The length, attributes, time, offset, lengths of key and value, and number of headers. */
     private static final int FRAME_BYTES_MAX = 32;
 
-    private static final VarHandle BUILDER = field(ProducerBatch.class, "recordsBuilder", MemoryRecordsBuilder.class);
-    private static final VarHandle THUNKS = field(ProducerBatch.class, "thunks", List.class);
-    private static final VarHandle BATCH_RECORDS = field(ProducerBatch.class, "recordCount", int.class);
-    private static final VarHandle STREAM = field(MemoryRecordsBuilder.class, "appendStream", DataOutputStream.class);
-    private static final VarHandle RECORDS = field(MemoryRecordsBuilder.class, "numRecords", int.class);
+    private static final VarHandle BUILDER =
+            ClientFields.handle(ProducerBatch.class, "recordsBuilder", MemoryRecordsBuilder.class);
+    private static final VarHandle THUNKS = ClientFields.handle(ProducerBatch.class, "thunks", List.class);
+    private static final VarHandle BATCH_RECORDS = ClientFields.handle(ProducerBatch.class, "recordCount", int.class);
+    private static final VarHandle STREAM =
+            ClientFields.handle(MemoryRecordsBuilder.class, "appendStream", DataOutputStream.class);
+    private static final VarHandle RECORDS = ClientFields.handle(MemoryRecordsBuilder.class, "numRecords", int.class);
     private static final VarHandle BYTES =
-            field(MemoryRecordsBuilder.class, "uncompressedRecordsSizeInBytes", int.class);
-    private static final VarHandle LAST_OFFSET = field(MemoryRecordsBuilder.class, "lastOffset", Long.class);
-    private static final VarHandle BASE_TIMESTAMP = field(MemoryRecordsBuilder.class, "baseTimestamp", Long.class);
+            ClientFields.handle(MemoryRecordsBuilder.class, "uncompressedRecordsSizeInBytes", int.class);
+    private static final VarHandle LAST_OFFSET =
+            ClientFields.handle(MemoryRecordsBuilder.class, "lastOffset", Long.class);
+    private static final VarHandle BASE_TIMESTAMP =
+            ClientFields.handle(MemoryRecordsBuilder.class, "baseTimestamp", Long.class);
 
     private final BinaryOutput run = new BinaryOutput();
 
@@ -74,13 +78,5 @@ public final class BlockAppender {
         @SuppressWarnings("unchecked")
         var thunks = (List<Object>) THUNKS.get(batch);
         thunks.addAll(Collections.nCopies(records - thunks.size(), thunks.get(thunks.size() - 1)));
-    }
-
-    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
-        try {
-            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Kafka's producer has no " + name + ": use the bundled kafka-clients", e);
-        }
     }
 }

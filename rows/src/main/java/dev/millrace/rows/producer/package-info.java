@@ -1,2 +1,2 @@
-/** Owns the workaround for a fault of Kafka's producer, which sources and jobs share. */
+/** Extends Kafka's producer: appends blocks of records to its batches, and works around a fault in its splitting of those. */
 package dev.millrace.rows.producer;

@@ -1,9 +1,9 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.rows.ClientFields;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.producer.BlockAppender;
 import dev.millrace.rows.producer.RecordBlock;
-import java.lang.reflect.Field;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
 
-    private final Metadata cluster = part("metadata", Metadata.class);
-    private final RecordAccumulator batches = part("accumulator", RecordAccumulator.class);
+    private final Metadata cluster = ClientFields.get(KafkaProducer.class, this, "metadata", Metadata.class);
+    private final RecordAccumulator batches =
+            ClientFields.get(KafkaProducer.class, this, "accumulator", RecordAccumulator.class);
     private final BlockAppender appender = new BlockAppender();
     private final int batchBytes;
     private final Map<String, Topic> topics = new HashMap<>();
@@ -230,16 +231,5 @@ final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
             topic.partitions[index] = partition;
         }
         return partition.join(record, callback);
-    }
-
-    /** The version of Kafka's clients is pinned, and a test fails if these private fields change. */
-    private <T> T part(String name, Class<T> type) {
-        try {
-            Field field = KafkaProducer.class.getDeclaredField(name);
-            field.setAccessible(true);
-            return type.cast(field.get(this));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Kafka's producer has no " + name + ": use the bundled kafka-clients", e);
-        }
     }
 }

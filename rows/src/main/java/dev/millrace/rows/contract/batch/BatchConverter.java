@@ -12,6 +12,7 @@ public interface BatchConverter extends Converter {
     @Nullable
     ColumnVector fromRows(String topic, SchemaAndRows rows);
 
+    /** Reads the first of some keys or values, of which there is at least one. Returns null also if one is missing. */
     @Nullable
-    SchemaAndRows toRows(String topic, byte[][] records);
+    SchemaAndRows toRows(String topic, ColumnVector records, int count);
 }

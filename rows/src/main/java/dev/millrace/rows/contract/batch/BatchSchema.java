@@ -75,6 +75,19 @@ public final class BatchSchema {
         return new RowBatch(vectors, capacity);
     }
 
+    /** Adds a struct to a batch of its schema. Returns false if it has a value that no batch holds. */
+    public static boolean add(Struct value, RowBatch rows) {
+        int row = rows.nextRow();
+        List<Field> fields = value.schema().fields();
+        for (int i = 0; i < fields.size(); i++) {
+            if (!rows.column(i).set(row, value.get(fields.get(i)))) {
+                return false;
+            }
+        }
+        rows.keepRow();
+        return true;
+    }
+
     /** Returns a row as a value of the schema. */
     public @Nullable Object value(RowBatch rows, int row) {
         if (!isStruct()) {

@@ -36,16 +36,6 @@ public final class ColumnVector {
         this.nulls = new boolean[capacity];
     }
 
-    /** Returns the column of values that follow each other in an array, which it keeps. */
-    public static ColumnVector ofBytes(byte[] bytes, int[] ends) {
-        var column = new ColumnVector(VectorType.BYTES, 0, ends.length);
-        column.bytes = bytes;
-        for (int row = 0; row < ends.length; row++) {
-            column.takeBytes(row, ends[row] - column.usedBytes);
-        }
-        return column;
-    }
-
     public VectorType type() {
         return type;
     }
@@ -185,11 +175,16 @@ public final class ColumnVector {
             bytes = Arrays.copyOf(bytes, Math.max(Math.max(needed, expected), 2 * bytes.length));
         }
         System.arraycopy(source, start, bytes, usedBytes, length);
-        takeBytes(row, length);
+        setRange(row, usedBytes, length);
     }
 
-    private void takeBytes(int row, int length) {
-        values[row] = ((long) usedBytes << Integer.SIZE) | length;
+    /** Takes the array of all values that {@link #setRange} names, without a copy. */
+    public void share(byte[] array) {
+        bytes = array;
+    }
+
+    public void setRange(int row, int start, int length) {
+        values[row] = ((long) start << Integer.SIZE) | length;
         nulls[row] = false;
         usedBytes += length;
     }

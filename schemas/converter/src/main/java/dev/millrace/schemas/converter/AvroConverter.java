@@ -123,9 +123,9 @@ public final class AvroConverter implements BatchConverter, Versioned {
     }
 
     @Override
-    public @Nullable SchemaAndRows toRows(String topic, byte[][] records) {
-        return readers.lastReaderFor(topic, records[0]) instanceof PayloadReaders.Direct reader
-                ? reader.read(records)
+    public @Nullable SchemaAndRows toRows(String topic, ColumnVector records, int count) {
+        return readers.lastReaderFor(topic, records.copyOfBytes(0)) instanceof PayloadReaders.Direct reader
+                ? reader.read(records, count)
                 : null;
     }
 

@@ -50,14 +50,17 @@ record BatchPlan(BatchSchema schema, AvroBatchCodec codec) {
 
     /** Returns null unless all records name the schema as the first does, and fit its columns. */
     @Nullable
-    SchemaAndRows read(byte[][] records) {
-        RowBatch rows = schema.newBatch(records.length);
-        int tagBytes = WireFormat.tagLength(records[0]);
+    SchemaAndRows read(ColumnVector records, int count) {
+        RowBatch rows = schema.newBatch(count);
+        byte[] first = records.copyOfBytes(0);
+        byte[] bytes = records.bytes();
+        int tagBytes = WireFormat.tagLength(first);
         try {
-            for (byte[] record : records) {
-                if (record.length < tagBytes
-                        || !Arrays.equals(record, 0, tagBytes, records[0], 0, tagBytes)
-                        || !codec.read(record, tagBytes, rows)) {
+            for (int row = 0; row < count; row++) {
+                int start = records.start(row);
+                boolean hasTag = records.length(row) >= tagBytes
+                        && Arrays.equals(bytes, start, start + tagBytes, first, 0, tagBytes);
+                if (!hasTag || !codec.read(bytes, start + tagBytes, start + records.length(row), rows)) {
                     return null;
                 }
             }

@@ -3,6 +3,7 @@ package dev.millrace.schemas.converter;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.AvroEncoder;
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.TopicSchemas;
@@ -60,8 +61,8 @@ final class PayloadReaders {
         }
 
         @Nullable
-        SchemaAndRows read(byte[][] records) {
-            return batches == null ? null : batches.read(records);
+        SchemaAndRows read(ColumnVector records, int count) {
+            return batches == null ? null : batches.read(records, count);
         }
     }
 

@@ -3,7 +3,8 @@ package dev.millrace.connector.storage.sink;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * Holds the end of a file in memory. Writing to it can't fail, which keeps a compressor above it intact; {@link #drainTo} can,
@@ -16,9 +17,15 @@ final class FileBuffer extends OutputStream {
         void write(ByteBuffer bytes) throws IOException;
     }
 
-    private byte[] bytes = new byte[0];
-    private int start;
-    private int end;
+    /** One array for a whole row group would be copied at each doubling, and again on its way to the disk. */
+    private static final int CHUNK_BYTES_MAX = 256 << 10;
+
+    private static final int CHUNK_BYTES_MIN = 1 << 10;
+
+    /** Each has its bytes from its position to its limit. */
+    private final Deque<ByteBuffer> chunks = new ArrayDeque<>();
+
+    private int size;
     private long total;
 
     @Override
@@ -28,16 +35,24 @@ final class FileBuffer extends OutputStream {
 
     @Override
     public void write(byte[] from, int offset, int length) {
-        if (end + length > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, end + length));
+        size += length;
+        for (int done = 0; done < length; ) {
+            ByteBuffer last = chunks.peekLast();
+            if (last == null || last.limit() == last.capacity()) {
+                last = ByteBuffer.allocate(Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, size)))
+                        .limit(0);
+                chunks.add(last);
+            }
+            int part = Math.min(length - done, last.capacity() - last.limit());
+            System.arraycopy(from, offset + done, last.array(), last.limit(), part);
+            last.limit(last.limit() + part);
+            done += part;
         }
-        System.arraycopy(from, offset, bytes, end, length);
-        end += length;
         total += length;
     }
 
     int size() {
-        return end - start;
+        return size;
     }
 
     /** Returns the number of bytes written so far. */
@@ -46,21 +61,25 @@ final class FileBuffer extends OutputStream {
     }
 
     void drainTo(Target channel) throws IOException {
-        ByteBuffer rest = ByteBuffer.wrap(bytes, start, end - start);
-        try {
-            while (rest.hasRemaining()) {
-                channel.write(rest);
+        while (size > 0) {
+            ByteBuffer first = chunks.element();
+            int before = first.position();
+            try {
+                channel.write(first);
+            } finally {
+                size -= first.position() - before;
             }
-        } finally {
-            start = rest.position();
+            if (size == 0) {
+                first.clear().limit(0);
+            } else if (!first.hasRemaining()) {
+                chunks.remove();
+            }
         }
-        start = 0;
-        end = 0;
     }
 
     /** Drains the buffer and gives up its memory. */
     void releaseTo(Target channel) throws IOException {
         drainTo(channel);
-        bytes = new byte[0];
+        chunks.clear();
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink;
 
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ final class Spool {
             file.write(rest, size + rest.position());
         }
         var chunk = new Chunk(size, bytes.remaining());
-        bytes.position(bytes.limit());
+
         size += chunk.length();
         chunks++;
         return chunk;
@@ -84,8 +85,8 @@ final class Spool {
     /** The rows of one file. Each follows its length. */
     final class Rows {
 
-        private final FileBuffer buffer = new FileBuffer();
         private final Queue<Chunk> stored = new ArrayDeque<>();
+        private ByteArrayOutputStream buffer = new ByteArrayOutputStream(0);
         private long bytes;
 
         /** The position in the first chunk up to which the rows are drained. */
@@ -106,7 +107,10 @@ final class Spool {
         }
 
         void releaseBuffer() throws IOException {
-            buffer.releaseTo(rows -> stored.add(append(rows)));
+            if (buffer.size() > 0) {
+                stored.add(append(ByteBuffer.wrap(buffer.toByteArray())));
+                buffer = new ByteArrayOutputStream(0);
+            }
         }
 
         /** Passes all rows on. After a failure, another call continues at the same row. */

@@ -11,6 +11,8 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.connect.Widening;
+import dev.millrace.rows.contract.batch.BatchSchema;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.value.Conversion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -199,6 +201,20 @@ final class ParquetRows implements RowCursor {
             return (Struct) widening.apply(Objects.requireNonNull(value));
         } catch (ValueException e) {
             throw new MalformedRowException(e.getMessage());
+        }
+    }
+
+    @Override
+    public boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    public boolean addTo(RowBatch batch) {
+        try {
+            return BatchSchema.add(value(), batch);
+        } catch (MalformedRowException reportedByValue) {
+            return false;
         }
     }
 

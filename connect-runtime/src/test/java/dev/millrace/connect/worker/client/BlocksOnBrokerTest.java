@@ -1,0 +1,270 @@
+package dev.millrace.connect.worker.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.broker.Broker;
+import dev.millrace.broker.BrokerConfig;
+import dev.millrace.rows.consumer.BlockCollector;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.VectorType;
+import dev.millrace.rows.producer.RecordBlock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the writing and reading of blocks with Kafka's own clients, on a real broker. */
+class BlocksOnBrokerTest {
+    private static final int PARTITIONS = 3;
+    private static final int POLL_RECORDS = 200;
+
+    private static Broker broker;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        broker = Broker.start(BrokerConfig.parse(Map.of(
+                "log.dirs",
+                folder.toString(),
+                "listeners",
+                "PLAINTEXT://127.0.0.1:0",
+                "transaction.state.log.num.partitions",
+                "1")));
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none,1000000", "lz4,1000000", "zstd,1000000", "lz4,3000"})
+    void blocks_are_written_as_their_records_are_also_where_the_topic_splits_batches(String codec, int limit)
+            throws Exception {
+        String ours = topic("ours" + codec + limit, limit);
+        String kafkas = topic("kafkas" + codec + limit, limit);
+        try (var blocks = producer(ours, codec);
+                var records = ClientFactory.producer(settings(kafkas, codec))) {
+            records.initTransactions();
+            for (int seed = 0; seed < 6; seed++) {
+                blocks.beginTransaction();
+                records.beginTransaction();
+                for (int part = 10 * seed; part < 10 * seed + 3; part++) {
+                    blocks.send(block(ours, part, 20), (metadata, error) -> {});
+                    RecordBlock same = block(kafkas, part, 20);
+                    for (int row = 0; row < same.size(); row++) {
+                        var unused = records.send(same.record(row, same.partition()));
+                    }
+                }
+                end(blocks, seed % 3 != 1);
+                end(records, seed % 3 != 1);
+            }
+        }
+
+        assertThat(read(ours, "read_committed", false))
+                .hasSizeGreaterThan(2_000)
+                .isEqualTo(read(kafkas, "read_committed", false));
+    }
+
+    @Test
+    void a_refused_record_within_a_block_fails_its_transaction_and_names_the_cause() throws Exception {
+        String topic = topic("narrow", 3_000);
+        var refusal = new CompletableFuture<Exception>();
+        try (var producer = producer(topic, "none")) {
+            producer.beginTransaction();
+            producer.send(block(topic, 1, 20), (metadata, error) -> {});
+
+            assertThatThrownBy(() -> {
+                        producer.send(block(topic, 1, 5_000), (metadata, error) -> Optional.ofNullable(error)
+                                .ifPresent(refusal::complete));
+                        end(producer, true);
+                    })
+                    .isInstanceOf(KafkaException.class);
+            producer.abortTransaction();
+        }
+
+        assertThat(refusal.getNow(null)).isInstanceOf(RecordTooLargeException.class);
+        assertThat(read(topic, "read_committed", false)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "lz4", "zstd", "gzip", "snappy"})
+    void blocks_have_the_records_of_kafkas_consumer_amid_aborts_seeks_and_pauses(String codec) throws Exception {
+        String topic = topic("read" + codec, 1_000_000);
+        try (var one = producer("one", codec);
+                var other = producer("other", codec)) {
+            for (int round = 0; round < 4; round++) {
+                one.beginTransaction();
+                other.beginTransaction();
+                for (int part = 0; part < 3; part++) {
+                    BatchProducer next = part == 1 ? other : one;
+                    next.send(block(topic, 3 * round + part, 30_000), (metadata, error) -> {});
+                    var tombstone = new ProducerRecord<byte[], byte[]>(topic, new byte[part], null);
+                    tombstone.headers().add("é", part == 0 ? null : new byte[part]);
+                    var unused = next.send(tombstone);
+                    next.flush();
+                }
+                end(one, round % 2 == 0);
+                end(other, round < 2);
+            }
+        }
+
+        for (String isolation : List.of("read_committed", "read_uncommitted")) {
+            assertThat(read(topic, isolation, true)).hasSizeGreaterThan(1_000).isEqualTo(read(topic, isolation, false));
+        }
+    }
+
+    private static void end(Producer<byte[], byte[]> producer, boolean commits) {
+        producer.flush();
+        if (commits) {
+            producer.commitTransaction();
+        } else {
+            producer.abortTransaction();
+        }
+    }
+
+    /** An even seed has keys, and an odd one a partition. */
+    private static RecordBlock block(String topic, int seed, int middleBytes) {
+        Random random = new Random(seed);
+        int size = 1 + random.nextInt(900);
+        var keys = new ColumnVector(VectorType.BYTES, 0, size);
+        var values = new ColumnVector(VectorType.BYTES, 0, size);
+        for (int row = 0; row < size; row++) {
+            byte[] value = new byte[row == size / 2 ? middleBytes : random.nextInt(16, 90)];
+            random.nextBytes(value);
+            keys.setBytes(row, value, 0, random.nextInt(4));
+            values.set(row, value);
+        }
+        return new RecordBlock(
+                topic,
+                seed % 2 == 0 ? null : seed % PARTITIONS,
+                random.nextLong(1_000_000),
+                seed % 2 == 0 ? keys : null,
+                values,
+                size);
+    }
+
+    /** Reads a topic to its end, with random pauses, and with seeks into the last poll. */
+    private static List<String> read(String topic, String isolation, boolean inBlocks) throws Exception {
+        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
+                .mapToObj(i -> new TopicPartition(topic, i))
+                .toList();
+        List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
+        Random random = new Random(1);
+        boolean hadBlock = false;
+        try (var reader = RecordClients.reader(Map.of(
+                        "bootstrap.servers",
+                        broker.bootstrapServers(),
+                        "isolation.level",
+                        isolation,
+                        "max.poll.records",
+                        POLL_RECORDS,
+                        "max.partition.fetch.bytes",
+                        70_000));
+                Admin admin = admin();
+                BlockCollector blocks = inBlocks ? BlockCollector.installIn(reader) : null) {
+            var ends = admin.listOffsets(
+                            partitions.stream().collect(Collectors.toMap(each -> each, each -> OffsetSpec.latest())))
+                    .all()
+                    .get();
+            reader.assign(partitions);
+            while (partitions.stream()
+                    .anyMatch(each -> reader.position(each) < ends.get(each).offset())) {
+                reader.resume(partitions);
+                reader.pause(List.of(partitions.get(random.nextInt(PARTITIONS))));
+                var polled = reader.poll(Duration.ofMillis(5));
+                assertThat(polled.count()).isLessThanOrEqualTo(POLL_RECORDS);
+                if (inBlocks && !polled.isEmpty() && blocks.lastBlock() != null) {
+                    hadBlock = true;
+                    assertThat(blocks.lastBlock()).hasSize(polled.count());
+                }
+                for (TopicPartition partition : polled.partitions()) {
+                    var records = polled.records(partition);
+                    int kept = Math.min(records.size(), random.nextInt(4 * records.size()));
+                    all.addAll(records.subList(0, kept));
+                    if (kept < records.size()) {
+                        reader.seek(partition, records.get(kept).offset());
+                    }
+                }
+            }
+        }
+        assertThat(hadBlock).isEqualTo(inBlocks);
+        return all.stream()
+                .sorted(Comparator.comparing(ConsumerRecord::partition))
+                .map(record -> Arrays.deepToString(new Object[] {
+                    record.partition(),
+                    record.offset(),
+                    record.timestamp(),
+                    record.timestampType(),
+                    record.leaderEpoch(),
+                    record.serializedKeySize(),
+                    record.serializedValueSize(),
+                    record.key(),
+                    Arrays.hashCode(record.value()),
+                    record.headers().toArray()
+                }))
+                .toList();
+    }
+
+    private static String topic(String name, int batchBytesMax) throws Exception {
+        try (Admin admin = admin()) {
+            var config = Map.of("max.message.bytes", String.valueOf(batchBytesMax), "retention.ms", "-1");
+            admin.createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 1).configs(config)))
+                    .all()
+                    .get();
+        }
+        return name;
+    }
+
+    private static BatchProducer producer(String id, String codec) {
+        var producer = new BatchProducer(settings(id, codec), BlocksOnBrokerTest::admin);
+        producer.initTransactions();
+        return producer;
+    }
+
+    private static Map<String, Object> settings(String id, String codec) {
+        return Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "transactional.id",
+                id,
+                "compression.type",
+                codec,
+                "batch.size",
+                40_000,
+                "linger.ms",
+                60_000,
+                "retry.backoff.ms",
+                2,
+                "max.in.flight.requests.per.connection",
+                1);
+    }
+
+    private static Admin admin() {
+        return ClientFactory.admin(Map.of("bootstrap.servers", broker.bootstrapServers()));
+    }
+}

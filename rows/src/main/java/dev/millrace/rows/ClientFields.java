@@ -1,0 +1,46 @@
+package dev.millrace.rows;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
+
+/** Reaches private fields of Kafka's clients, which have no API for whole batches. Their version is pinned, and tests fail if such a field changes. */
+public final class ClientFields {
+    private ClientFields() {}
+
+    public static VarHandle handle(Class<?> owner, String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw missing(owner, name, e);
+        }
+    }
+
+    public static <T> T get(Class<?> owner, Object part, String name, Class<T> type) {
+        try {
+            return type.cast(field(owner, name).get(part));
+        } catch (ReflectiveOperationException e) {
+            throw missing(owner, name, e);
+        }
+    }
+
+    /** Also sets a final field. */
+    public static void set(Class<?> owner, Object part, String name, Object value) {
+        try {
+            field(owner, name).set(part, value);
+        } catch (ReflectiveOperationException e) {
+            throw missing(owner, name, e);
+        }
+    }
+
+    private static Field field(Class<?> owner, String name) throws NoSuchFieldException {
+        Field field = owner.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    private static IllegalStateException missing(Class<?> owner, String name, Exception cause) {
+        return new IllegalStateException(
+                "Kafka's " + owner.getSimpleName() + " has no " + name + ": use the bundled kafka-clients", cause);
+    }
+}
