@@ -3,8 +3,9 @@ package dev.millrace.rows;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 
-/** Reaches private fields of Kafka's clients, which have no API for whole batches. Their version is pinned, and tests fail if such a field changes. */
+/** Reaches private members of Kafka's clients, which have no API for whole batches. Their version is pinned, and tests fail if such a member changes. */
 public final class ClientFields {
     private ClientFields() {}
 
@@ -30,6 +31,17 @@ public final class ClientFields {
             field(owner, name).set(part, value);
         } catch (ReflectiveOperationException e) {
             throw missing(owner, name, e);
+        }
+    }
+
+    /** Calls a method without arguments. */
+    public static void call(Object part, String name) {
+        try {
+            Method method = part.getClass().getDeclaredMethod(name);
+            method.setAccessible(true);
+            method.invoke(part);
+        } catch (ReflectiveOperationException e) {
+            throw missing(part.getClass(), name, e);
         }
     }
 

@@ -125,7 +125,16 @@ public final class Converters {
             return null;
         }
         SchemaAndRows rows = ((BatchConverter) values).toRows(topic, records.values(), records.size());
-        return rows == null ? null : new ColumnarSinkRecords(rows, row -> fromBroker(records.get(row)));
+        return rows == null
+                ? null
+                : new ColumnarSinkRecords(rows, row -> {
+                    ConsumerRecord<byte[], byte[]> record = records.get(row);
+                    return sinkRecord(
+                            record,
+                            keyIn(record),
+                            new SchemaAndValue(rows.schema().schema(), rows.value(row)),
+                            headersIn(record));
+                });
     }
 
     private static SinkRecord sinkRecord(

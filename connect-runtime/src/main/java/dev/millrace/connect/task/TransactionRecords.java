@@ -4,7 +4,6 @@ import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.producer.Callback;
@@ -62,8 +61,12 @@ final class TransactionRecords implements Callback {
     }
 
     void add(ColumnarSourceRecords originals, RecordBlock block) {
-        add(originals.get(block.largest()), block.record(block.largest(), null));
-        Objects.requireNonNull(byTopic.get(block.topic())).records += block.size() - 1;
+        Sent sent = byTopic.computeIfAbsent(block.topic(), first -> new Sent(originals.model()));
+        sent.records += block.size();
+        if (block.bytes(block.largest()) > sent.largestBytes) {
+            sent.largest = originals.get(block.largest());
+            sent.largestBytes = block.bytes(block.largest());
+        }
     }
 
     /** Keeps the first refusal; later ones follow from it. */

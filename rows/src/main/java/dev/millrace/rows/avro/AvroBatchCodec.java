@@ -129,7 +129,7 @@ public final class AvroBatchCodec {
     private static boolean read(byte[] record, BinaryInput in, ColumnVector column, int row) throws ValueException {
         return switch (column.type()) {
             case BOOLEAN -> column.setLong(row, in.readByte());
-            case FLOAT32 -> column.setLong(row, (int) in.readLittleEndian(Float.BYTES));
+            case FLOAT32 -> column.setLong(row, in.readLittleEndian(Float.BYTES));
             case FLOAT64 -> column.setLong(row, in.readLittleEndian(Double.BYTES));
             case DECIMAL -> {
                 int length = in.readLength();

@@ -4,6 +4,7 @@ import dev.millrace.rows.ClientFields;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -41,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockCollector extends FetchCollector<byte[], byte[]> implements AutoCloseable {
     private static final int SMALL_BLOCKS_PER_POLL = 8;
+    private static final VarHandle QUEUE =
+            ClientFields.handle(FetchBuffer.class, "completedFetches", ConcurrentLinkedQueue.class);
+    private static final VarHandle ANSWER =
+            ClientFields.handle(CompletedFetch.class, "partitionData", PartitionData.class);
     private static final VarHandle RECORDS_READ = ClientFields.handle(CompletedFetch.class, "recordsRead", int.class);
     private static final VarHandle BYTES_READ = ClientFields.handle(CompletedFetch.class, "bytesRead", int.class);
 
@@ -108,6 +113,7 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
     public Fetch<byte[], byte[]> collectFetch(FetchBuffer buffer) {
         Fetch<byte[], byte[]> all = Fetch.empty();
         polled = null;
+        boolean isErrorQueued = hasError(buffer);
         try {
             // A poll for each few records of many partitions would cost more than their blocks save.
             while (all.numRecords() <= config.maxPollRecords / SMALL_BLOCKS_PER_POLL) {
@@ -120,15 +126,27 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
                     polled = all.numRecords() == 0 ? block : null;
                 }
                 all.add(next);
+                if (isErrorQueued) {
+                    break;
+                }
             }
         } catch (KafkaException e) {
-            // The positions have passed the collected records. As in Kafka's own collector, the error comes again after
-            // them.
+            // The positions have passed the collected records. A damaged batch fails the next poll again.
             if (all.isEmpty()) {
                 throw e;
             }
         }
         return all;
+    }
+
+    /** Kafka's collector forgets a broker's error when it throws it, so that must happen in a poll without records. */
+    private static boolean hasError(FetchBuffer buffer) {
+        for (Object fetched : (ConcurrentLinkedQueue<?>) QUEUE.get(buffer)) {
+            if (((PartitionData) ANSWER.get((CompletedFetch) fetched)).errorCode() != 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Fetch<byte[], byte[]> collectBlock(FetchBuffer buffer) {
@@ -148,7 +166,7 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
         if (valid == null) {
             return null;
         }
-        PartitionData answer = ClientFields.get(CompletedFetch.class, valid, "partitionData", PartitionData.class);
+        PartitionData answer = (PartitionData) ANSWER.get(valid);
         Iterable<? extends RecordBatch> batches =
                 FetchResponse.recordsOrFail(answer).batches();
         if (StreamSupport.stream(batches.spliterator(), false).allMatch(DefaultRecordBatch.class::isInstance)) {
@@ -205,8 +223,11 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
                     .next();
         }
 
-        /** A seek or a rebalance ends a fetch amid a batch. */
+        /** The consumer asks for a partition's next records once its fetch is drained. A seek or a rebalance may drain it amid a batch. */
         boolean closeIfDone() {
+            if (reader.isAtEnd()) {
+                ClientFields.call(fetch, "drain");
+            }
             if (fetch.isConsumed()) {
                 reader.close();
             }

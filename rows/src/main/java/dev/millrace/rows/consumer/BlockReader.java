@@ -33,6 +33,7 @@ final class BlockReader {
     private record OpenBatch(FetchedBlock.Origin origin, InputStream records, long nextOffset) {}
 
     private @Nullable OpenBatch open;
+    private boolean hasBatchesLeft = true;
     private int recordsLeft;
     private long nextOffset;
     private int leaderEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
@@ -70,6 +71,10 @@ final class BlockReader {
         return leaderEpoch;
     }
 
+    boolean isAtEnd() {
+        return failure == null && open == null && !hasBatchesLeft;
+    }
+
     /** Returns the uncompressed size of the last block. */
     int blockBytes() {
         return position;
@@ -87,7 +92,7 @@ final class BlockReader {
         var block = new FetchedBlock(partition, Math.min(lastBlockRecords, recordsMax));
         dropReadBytes(new byte[Math.min(position, BLOCK_BYTES_MAX) + 2 * READ_BYTES]);
         try {
-            while (block.size() < recordsMax && position < BLOCK_BYTES_MAX && (open != null || batches.hasNext())) {
+            while (block.size() < recordsMax && position < BLOCK_BYTES_MAX && (open != null || hasNextBatch())) {
                 if (open == null) {
                     enter((DefaultRecordBatch) batches.next());
                 } else if (recordsLeft > 0) {
@@ -106,6 +111,11 @@ final class BlockReader {
         block.finish(bytes);
         lastBlockRecords = block.size();
         return block;
+    }
+
+    private boolean hasNextBatch() {
+        hasBatchesLeft = batches.hasNext();
+        return hasBatchesLeft;
     }
 
     private void enter(DefaultRecordBatch batch) {

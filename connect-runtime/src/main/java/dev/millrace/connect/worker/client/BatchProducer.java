@@ -4,6 +4,7 @@ import dev.millrace.rows.ClientFields;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.producer.BlockAppender;
 import dev.millrace.rows.producer.RecordBlock;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -162,19 +163,20 @@ final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
         }
     }
 
-    /** The last row takes the usual way too, which tells the partition's end, or the transaction's failure. */
+    /** Two more rows take the usual way, for their callbacks: the last tells the partition's end, and the largest a topic's refusal of large records. */
     private void send(RecordBlock block, int[] rows, int partition, Callback callback) {
         var id = new TopicPartition(block.topic(), partition);
-        int last = rows.length - 1;
-        for (int next = 0; next <= last; ) {
+        int largest = Arrays.binarySearch(rows, block.largest());
+        for (int next = 0; next < rows.length; ) {
+            int end = next <= largest ? largest : rows.length - 1;
             Deque<ProducerBatch> queue = batches.getDeque(id);
             int joined = 0;
-            if (queue != null && next < last) {
+            if (queue != null && next < end) {
                 synchronized (queue) {
                     ProducerBatch open = queue.peekLast();
                     joined = open == null
                             ? 0
-                            : appender.append(open, block, rows, next, last, System.currentTimeMillis());
+                            : appender.append(open, block, rows, next, end, System.currentTimeMillis());
                 }
             }
             next += joined;

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -97,6 +98,7 @@ class BlocksOnBrokerTest {
         try (var producer = producer(topic, "none")) {
             producer.beginTransaction();
             producer.send(block(topic, 1, 20), (metadata, error) -> {});
+            producer.flush();
 
             assertThatThrownBy(() -> {
                         producer.send(block(topic, 1, 5_000), (metadata, error) -> Optional.ofNullable(error)
@@ -135,6 +137,40 @@ class BlocksOnBrokerTest {
 
         for (String isolation : List.of("read_committed", "read_uncommitted")) {
             assertThat(read(topic, isolation, true)).hasSizeGreaterThan(1_000).isEqualTo(read(topic, isolation, false));
+        }
+    }
+
+    @Test
+    void an_offset_out_of_range_is_reported_while_another_partition_has_a_trickle() throws Exception {
+        var busy = new TopicPartition(topic("trickle", 1_000), 0);
+        var lost = new TopicPartition(busy.topic(), 1);
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "auto.offset.reset",
+                "none",
+                "max.partition.fetch.bytes",
+                100,
+                "fetch.max.wait.ms",
+                20);
+        try (var producer = ClientFactory.producer(settings);
+                var reader = ClientFactory.consumer(settings);
+                var blocks = BlockCollector.installIn(reader)) {
+            for (int i = 0; i < 20; i++) {
+                producer.send(new ProducerRecord<>(busy.topic(), 0, null, new byte[9]))
+                        .get();
+            }
+            reader.assign(List.of(busy, lost));
+            reader.seek(busy, 0);
+            reader.seek(lost, 5);
+
+            assertThatThrownBy(() -> {
+                        while (reader.position(busy) < 10) {
+                            reader.poll(Duration.ofMillis(100));
+                        }
+                    })
+                    .isInstanceOf(OffsetOutOfRangeException.class);
+            assertThat(blocks.lastBlock()).isNull();
         }
     }
 
@@ -255,7 +291,7 @@ class BlocksOnBrokerTest {
                 "compression.type",
                 codec,
                 "batch.size",
-                40_000,
+                id.equals("narrow") ? 256_000 : 40_000,
                 "linger.ms",
                 60_000,
                 "retry.backoff.ms",

@@ -79,7 +79,7 @@ class CsvBatchesTest {
         Random random = new Random(policy.hashCode());
         for (String file : List.of("a.csv", "b.csv")) {
             String rows =
-                    IntStream.range(0, 600).mapToObj(i -> row(random, i > 80)).collect(Collectors.joining("\n"));
+                    IntStream.range(0, 1_500).mapToObj(i -> row(random, i > 80)).collect(Collectors.joining("\n"));
             Files.write(folder.resolve(file), (header + "\n" + rows).getBytes(charset));
         }
 
@@ -88,7 +88,7 @@ class CsvBatchesTest {
 
     private static String row(Random random, boolean hasRareCells) {
         return COLUMNS.stream()
-                .map(cells -> switch (random.nextInt(hasRareCells ? 0 : 2, 40)) {
+                .map(cells -> switch (random.nextInt(hasRareCells ? 0 : 2, 120)) {
                     case 0 -> "";
                     case 1 -> cells.get(random.nextInt(2, cells.size()));
                     default -> cells.get(1);

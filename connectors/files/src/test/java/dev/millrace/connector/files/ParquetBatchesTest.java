@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -102,11 +103,19 @@ class ParquetBatchesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"parquet.block.size,100000000", "parquet.block.size,50000", "file.max.records,700"})
-    void the_sink_writes_the_same_files_and_refuses_the_same_rows(String setting, String value) throws IOException {
-        List<String> refused = write("single", false, setting, value);
+    @CsvSource({
+        "parquet.block.size,100000000,false",
+        "parquet.block.size,100000000,true",
+        "parquet.block.size,50000,false",
+        "file.max.records,700,false"
+    })
+    void the_sink_writes_the_same_files_and_refuses_the_same_rows(String setting, String value, boolean isSpooled)
+            throws IOException {
+        List<String> refused = write("single", false, isSpooled, setting, value);
 
-        assertThat(write("batches", true, setting, value)).isNotEmpty().isEqualTo(refused);
+        assertThat(write("batches", true, isSpooled, setting, value))
+                .isNotEmpty()
+                .isEqualTo(refused);
 
         assertThat(madeRecords).isLessThan(records.size() / 2);
         List<String> files = Worker.files(folder.resolve("single"));
@@ -146,9 +155,20 @@ class ParquetBatchesTest {
         assertThat(read).hasSameSizeAs(rows).isEqualTo(new Worker().read(new ParquetSourceConnector(), folder));
     }
 
-    private List<String> write(String name, boolean inBatches, Object... settings) {
+    private List<String> write(String name, boolean inBatches, boolean isSpooled, Object... settings) {
         var worker = new Worker();
         SinkTask task = worker.start(new ParquetSinkConnector(), folder.resolve(name), settings);
+        if (isSpooled) { // The file of another partition takes the only stream.
+            task.open(List.of(new TopicPartition("rows", 1)));
+            task.put(List.of(new SinkRecord(
+                    "rows",
+                    1,
+                    null,
+                    null,
+                    records.get(0).valueSchema(),
+                    records.get(0).value(),
+                    0)));
+        }
         for (int from = 0; from < records.size(); from += POLL_ROWS) {
             List<SinkRecord> poll = records.subList(from, from + POLL_ROWS);
             task.put(inBatches ? columnar(poll) : poll);

@@ -26,7 +26,7 @@ public record StoredType(
     public static final String HINT_PREFIX = "millrace.type.";
 
     /** The length of UUIDs and of long decimals. */
-    static final int FIXED_BYTES = 16;
+    public static final int FIXED_BYTES = 16;
 
     StoredType(PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation annotation, Conversion toParquet) {
         this(physical, annotation, null, toParquet);

@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.sink;
 import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /** Makes a file of rows. Several threads may open files at a time. */
 public interface FileLayout {
@@ -28,6 +29,11 @@ public interface FileLayout {
 
     /** Begins a file. Writing to the stream never fails. */
     RowWriter open(OutputStream out) throws IOException;
+
+    /** Returns the single rows of a batch that a {@link RowEncoder} has made. */
+    default List<byte[]> rowsOf(RowBatch rows) {
+        throw new UnsupportedOperationException("This format takes single rows");
+    }
 
     /** Returns the number of columns, or 1 if rows name their own. */
     default int width() {

@@ -6,6 +6,7 @@ import dev.millrace.connector.storage.store.StagedFile;
 import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,19 +71,19 @@ final class OutputFile {
         if (spooled == null) {
             stream(row);
         } else {
-            spooled.add(row);
+            spooled.add(List.of(row));
         }
         records++;
     }
 
-    /** Adds rows to a file without a spool, unless it throws. */
+    /** Adds rows, or none if it throws. */
     void write(RowBatch rows) throws IOException {
-        drainedWriter().write(rows);
+        if (spooled == null) {
+            drainedWriter().write(rows);
+        } else {
+            spooled.add(layout.rowsOf(rows));
+        }
         records += rows.size();
-    }
-
-    boolean isSpooled() {
-        return spooled != null;
     }
 
     private void stream(byte[] row) throws IOException {

@@ -30,7 +30,7 @@ final class PartitionFiles extends PartitionOutput {
     /** Records without a row that may be read again after a restart, before their offset is stored. */
     private static final long READ_AGAIN_MAX = 100_000;
 
-    /** A decimal has eight bytes in a batch, and up to seventeen in a file. */
+    /** A decimal has eight bytes in a batch, and up to 21 in a spool. */
     private static final int STORED_PER_BYTE_MAX = 3;
 
     private final boolean nameDependsOnRecord;
@@ -123,7 +123,6 @@ final class PartitionFiles extends PartitionOutput {
     boolean addAll(ColumnarSinkRecords batch, SinkRecord first) throws IOException {
         OutputFile file = !nameDependsOnRecord && first.topic().equals(lastTopic) ? open.get(lastGroup) : null;
         if (file == null
-                || file.isSpooled()
                 || isFinishing
                 || first.originalKafkaOffset() < next
                 || !config.recordColumns().isWholeValue()) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -92,14 +93,17 @@ final class Spool {
         /** The position in the first chunk up to which the rows are drained. */
         private int drained;
 
-        /** Adds a row, unless it throws. */
-        void add(byte[] row) throws IOException {
+        /** Adds rows, or none if it throws. */
+        void add(List<byte[]> rows) throws IOException {
             if (buffer.size() >= CHUNK_BYTES) {
                 releaseBuffer();
             }
-            buffer.write(ByteBuffer.allocate(Integer.BYTES).putInt(row.length).array());
-            buffer.write(row);
-            bytes += row.length;
+            for (byte[] row : rows) {
+                buffer.write(
+                        ByteBuffer.allocate(Integer.BYTES).putInt(row.length).array());
+                buffer.write(row);
+                bytes += row.length;
+            }
         }
 
         long bytes() {

@@ -43,6 +43,11 @@ public final class FileRecords implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(FileRecords.class);
     private static final int SKIPPED_LOGGED_MAX = 10;
 
+    /** Smaller batches cost more than they save, and a row that ends one is converted twice. */
+    private static final int BATCH_ROWS_MIN = 8;
+
+    private static final int SINGLES_AFTER_SMALL_BATCH = 64;
+
     private final OpenFile file;
     private final SourceConfig config;
     private final FileLook look;
@@ -66,6 +71,7 @@ public final class FileRecords implements Closeable {
     private @Nullable RowCursor unbatched;
 
     private int lastBatchRows;
+    private long singlesUntilRow;
 
     /** Thrown again at each call, since the row stays malformed. */
     private @Nullable ConnectException failure;
@@ -128,18 +134,22 @@ public final class FileRecords implements Closeable {
     /** Adds as many of the next rows as fit one batch, which may be none. After an exception, the rows before it have been added. */
     void addBatch(PolledRows polled, int rowsMax, long bytesMax) throws IOException {
         Model like = model;
-        if (like == null || failure != null) {
+        if (like == null || failure != null || file.rows() < singlesUntilRow) {
             return;
         }
         RowBatch rows = like.columns().newBatch(lastBatchRows);
         var positions = new RowPositions(file, skipped, lastBatchRows);
         try {
-            while (rows.size() < rowsMax && recordBytes < bytesMax && addRow(rows, positions)) {
-                lastBatchRows = rows.size();
+            for (boolean goesOn = true; goesOn; ) {
+                goesOn = rows.size() < rowsMax && recordBytes < bytesMax && addRow(rows, positions);
             }
         } catch (ConnectException e) {
             failure = e;
         } finally {
+            lastBatchRows = rows.size();
+            if (unbatched != null && rows.size() < BATCH_ROWS_MIN) {
+                singlesUntilRow = file.rows() + SINGLES_AFTER_SMALL_BATCH;
+            }
             if (rows.size() > 0) {
                 pass(like, rows, positions, polled);
             }

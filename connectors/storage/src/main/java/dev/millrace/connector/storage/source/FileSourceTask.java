@@ -248,8 +248,11 @@ public abstract class FileSourceTask extends TableSourceTask {
                 recordsRead++;
                 if (prefersBatches()) {
                     int before = batch.size();
-                    records.addBatch(batch, batchSize - before, BATCH_BYTES_MAX - batchBytes);
-                    recordsRead += batch.size() - before;
+                    try {
+                        records.addBatch(batch, batchSize - before, BATCH_BYTES_MAX - batchBytes);
+                    } finally {
+                        recordsRead += batch.size() - before;
+                    }
                 }
                 batchBytes += records.takeRecordBytes();
             }

@@ -8,6 +8,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.contract.batch.ColumnVector;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,6 +169,30 @@ abstract sealed class Column {
                     byte[] bytes = (byte[]) raw;
                     row.room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
                 }
+            }
+        }
+
+        /** Encodes a value of one of the {@link StoredVectors}. */
+        void encodeStored(ColumnVector vector, int at, RowBuffer row) {
+            row.write(vector.isNull(at) ? 0 : 1);
+            if (vector.isNull(at)) {
+                return;
+            }
+            if (vector.type().hasBytes()) {
+                int length = vector.length(at);
+                row.room(Integer.BYTES + length).putInt(length).put(vector.bytes(), vector.start(at), length);
+                return;
+            }
+            long number = vector.getLong(at);
+            switch (stored.physical()) {
+                case BOOLEAN -> row.write((int) number);
+                case INT32, FLOAT -> row.room(Integer.BYTES).putInt((int) number);
+                case INT64, DOUBLE -> row.room(Long.BYTES).putLong(number);
+                default ->
+                    row.room(Integer.BYTES + StoredType.FIXED_BYTES)
+                            .putInt(StoredType.FIXED_BYTES)
+                            .putLong(number < 0 ? -1 : 0)
+                            .putLong(number);
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.files.sink.parquet;
 
+import dev.millrace.connector.files.parquet.StoredType;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +32,7 @@ final class ColumnChunk {
     private final ValuesWriter repetitions;
     private final ValuesWriter definitions;
     private final ValuesWriter values;
-    private final ByteBuffer longDecimal = ByteBuffer.allocate(2 * Long.BYTES);
+    private final ByteBuffer longDecimal = ByteBuffer.allocate(StoredType.FIXED_BYTES);
 
     /** Decimals of one length have the order of their bytes, of which the first has a sign. Text has that order without a sign. */
     private final boolean isSigned;

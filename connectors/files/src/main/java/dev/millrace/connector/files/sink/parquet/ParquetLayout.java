@@ -1,8 +1,10 @@
 package dev.millrace.connector.files.sink.parquet;
 
 import dev.millrace.connector.storage.sink.FileLayout;
+import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 
 /** Describes the Parquet files of one schema. */
@@ -16,5 +18,10 @@ record ParquetLayout(FileSchema schema, CompressionCodecName codec, long rowGrou
     @Override
     public RowWriter open(OutputStream out) throws IOException {
         return new RowGroups(this, out);
+    }
+
+    @Override
+    public List<byte[]> rowsOf(RowBatch rows) {
+        return StoredVectors.rowsOf(rows, schema.columns());
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.files.sink.parquet;
 
 import dev.millrace.connector.files.parquet.StoredType;
+import dev.millrace.connector.files.sink.RowBuffer;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.UnavailableValue;
@@ -8,6 +9,7 @@ import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.rows.contract.batch.VectorType;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
@@ -38,6 +40,20 @@ final class StoredVectors {
                             : converted(own, rows.size(), type);
         }
         return rows.with(vectors);
+    }
+
+    /** Returns stored vectors as the rows that {@link Column} encodes. */
+    static List<byte[]> rowsOf(RowBatch rows, List<Column> columns) {
+        var buffer = new RowBuffer();
+        List<byte[]> encoded = new ArrayList<>(rows.size());
+        for (int row = 0; row < rows.size(); row++) {
+            buffer.clear();
+            for (int i = 0; i < rows.width(); i++) {
+                ((Column.Scalar) columns.get(i)).encodeStored(rows.column(i), row, buffer);
+            }
+            encoded.add(buffer.toBytes());
+        }
+        return encoded;
     }
 
     private static boolean isStoredAsItIs(ColumnVector vector, int rows, Schema schema, StoredType type) {
