@@ -53,11 +53,13 @@ final class TopicWriters {
         }
     }
 
-    /** Takes rows only after a single value of their topic and schema object, which has registered that schema. */
-    @SuppressWarnings("ReferenceEquality")
+    /** Takes rows only after a single value of their topic and schema, which has registered that schema. */
     synchronized @Nullable ColumnVector write(String topic, SchemaAndRows rows) {
         Plan plan = lastPlan;
-        return plan != null && plan.batches != null && rows.schema().schema() == lastSchema && topic.equals(plan.topic)
+        return plan != null
+                        && plan.batches != null
+                        && rows.schema().schema().equals(lastSchema)
+                        && topic.equals(plan.topic)
                 ? plan.batches.write(rows.rows(), plan.id)
                 : null;
     }

@@ -133,6 +133,19 @@ class BatchPlanTest {
         assertThat(converter.fromRows(NAME, new SchemaAndRows(schema, rows))).isNull();
     }
 
+    @Test
+    void takes_a_batch_whose_schema_equals_that_of_the_last_record() {
+        Struct row = TestTopic.row("id", Schema.INT64_SCHEMA, 1L);
+        BatchSchema equal =
+                BatchSchema.of(TestTopic.row("id", Schema.INT64_SCHEMA, 2L).schema());
+        RowBatch rows = equal.newBatch(0);
+        add(row, rows);
+        byte[] single = converter.fromConnectData(NAME, row.schema(), row);
+
+        assertThat(converter.fromRows(NAME, new SchemaAndRows(equal, rows)).copyOfBytes(0))
+                .isEqualTo(single);
+    }
+
     private static ColumnVector column(byte[]... records) {
         var column = new ColumnVector(VectorType.BYTES, 0, records.length);
         IntStream.range(0, records.length).forEach(row -> column.set(row, records[row]));
