@@ -14,10 +14,6 @@ import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.rows.contract.batch.BatchSchema;
-import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
-import dev.millrace.rows.contract.batch.RowBatch;
-import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -43,12 +39,8 @@ public final class FileRecords implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(FileRecords.class);
     private static final int SKIPPED_LOGGED_MAX = 10;
 
-    /** Smaller batches cost more than they save, and a row that ends one is converted twice. */
-    private static final int BATCH_ROWS_MIN = 8;
-
-    private static final int SINGLES_AFTER_SMALL_BATCH = 64;
-
     private final OpenFile file;
+    private final RowBatcher batcher;
     private final SourceConfig config;
     private final FileLook look;
     private final Supplier<String> newName;
@@ -61,17 +53,6 @@ public final class FileRecords implements Closeable {
 
     /** The last record, held until the next one or the end of the file shows whether it is the last. */
     private @Nullable SourceRecord held;
-
-    /** The last record that was made of a row, and its shape; null unless the next rows may form a batch like it. */
-    private @Nullable Model model;
-
-    private record Model(SourceRecord record, RecordShape shape, BatchSchema columns) {}
-
-    /** The file's current row, if it has ended a batch and still needs its record. */
-    private @Nullable RowCursor unbatched;
-
-    private int lastBatchRows;
-    private long singlesUntilRow;
 
     /** Thrown again at each call, since the row stays malformed. */
     private @Nullable ConnectException failure;
@@ -104,6 +85,7 @@ public final class FileRecords implements Closeable {
     FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName, LeftOutFolders folders)
             throws IOException {
         this.file = file;
+        this.batcher = new RowBatcher(file);
         this.config = format.config();
         this.look = file.look();
         this.skipped = known.skipped();
@@ -131,64 +113,22 @@ public final class FileRecords implements Closeable {
         return record;
     }
 
-    /** Adds as many of the next rows as fit one batch, which may be none. After an exception, the rows before it have been added. */
-    void addBatch(PolledRows polled, int rowsMax, long bytesMax) throws IOException {
-        Model like = model;
-        if (like == null || failure != null || file.rows() < singlesUntilRow) {
-            return;
+    /** Adds as many of the next rows as fit one batch, and returns their number. The last of them takes the place of a {@link #held} record. */
+    int addBatch(PolledRows polled, int rowsMax, long bytesMax) {
+        RowBatcher.Batch batch = failure == null ? batcher.nextBatch(skipped, rowsMax, bytesMax - recordBytes) : null;
+        if (batch == null) {
+            return 0;
         }
-        RowBatch rows = like.columns().newBatch(lastBatchRows);
-        var positions = new RowPositions(file, skipped, lastBatchRows);
-        try {
-            for (boolean goesOn = true; goesOn; ) {
-                goesOn = rows.size() < rowsMax && recordBytes < bytesMax && addRow(rows, positions);
-            }
-        } catch (ConnectException e) {
-            failure = e;
-        } finally {
-            lastBatchRows = rows.size();
-            if (unbatched != null && rows.size() < BATCH_ROWS_MIN) {
-                singlesUntilRow = file.rows() + SINGLES_AFTER_SMALL_BATCH;
-            }
-            if (rows.size() > 0) {
-                pass(like, rows, positions, polled);
-            }
-        }
-    }
-
-    private boolean addRow(RowBatch rows, RowPositions positions) throws IOException {
-        RowCursor row = file.next();
-        if (row == null || !row.addTo(rows)) {
-            unbatched = row;
-            model = null;
-            return false;
-        }
-        positions.add(row);
-        line = row.line();
-        recordBytes += row.recordBytes();
-        return true;
-    }
-
-    /** The batch follows the {@link #held} record, and its last row takes that one's place. */
-    private void pass(Model like, RowBatch rows, RowPositions positions, PolledRows polled) {
-        Supplier<ColumnarSourceRecords> batch = () -> new ColumnarSourceRecords(
-                like.record(),
-                like.shape().keys(rows),
-                new SchemaAndRows(like.columns(), rows),
-                positions::offsetAfter);
+        int count = batch.rows.size();
+        line = batch.lastLine;
+        recordBytes += batch.recordBytes;
         if (held != null) {
             polled.add(held);
-            held = batch.get().get(rows.size() - 1);
-            rows.removeLastRow();
+            held = batch.records().get(count - 1);
+            batch.rows.removeLastRow();
         }
-        polled.add(batch.get());
-    }
-
-    private @Nullable RowCursor nextRow() throws IOException {
-        RowCursor row = unbatched;
-        unbatched = null;
-        model = null;
-        return row != null ? row : file.next();
+        polled.add(batch.records());
+        return count;
     }
 
     private @Nullable SourceRecord nextRecord() throws IOException {
@@ -265,7 +205,9 @@ public final class FileRecords implements Closeable {
     /** Returns null at the present end of the file, and from the first {@link #failure} on. */
     private @Nullable SourceRecord nextUnlessFailed() throws IOException {
         try {
-            for (RowCursor row = failure == null ? nextRow() : null; row != null; row = nextRow()) {
+            for (RowCursor row = failure == null ? batcher.nextSingle() : null;
+                    row != null;
+                    row = batcher.nextSingle()) {
                 SourceRecord record = record(row);
                 if (record != null) {
                     recordBytes += row.recordBytes();
@@ -301,9 +243,9 @@ public final class FileRecords implements Closeable {
                             ? (Long) look.modified().toMillis()
                             : shape.timestamp(value),
                     metadata == null ? null : metadata.headers(row.line(), file.rows()));
-            BatchSchema columns =
-                    row.fillsBatches() && metadata == null && delivery == null ? shape.valueColumns() : null;
-            model = columns == null ? null : new Model(record, shape, columns);
+            if (row.fillsBatches() && metadata == null && delivery == null) {
+                batcher.follow(record, shape);
+            }
             return record;
         } catch (MalformedRowException e) {
             return malformed(row, e);

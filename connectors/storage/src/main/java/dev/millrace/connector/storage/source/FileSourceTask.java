@@ -247,12 +247,7 @@ public abstract class FileSourceTask extends TableSourceTask {
                 batch.add(record);
                 recordsRead++;
                 if (prefersBatches()) {
-                    int before = batch.size();
-                    try {
-                        records.addBatch(batch, batchSize - before, BATCH_BYTES_MAX - batchBytes);
-                    } finally {
-                        recordsRead += batch.size() - before;
-                    }
+                    recordsRead += records.addBatch(batch, batchSize - batch.size(), BATCH_BYTES_MAX - batchBytes);
                 }
                 batchBytes += records.takeRecordBytes();
             }
