@@ -45,7 +45,7 @@ final class AcceptedOffsets {
         return repeated;
     }
 
-    /** The same for records of one partition. */
+    /** Notes an accepted block, and returns the number of its records that the task has had before. */
     int add(FetchedBlock records) {
         TopicPartition partition = records.partition();
         long known = highest.getOrDefault(partition, -1L);

@@ -56,7 +56,7 @@ final class SinkBatch {
         return transformations.links().isEmpty() && converters.takeBatches();
     }
 
-    /** Takes a whole poll as columns, and returns true, unless a record of it needs a look of its own. */
+    /** Takes a whole poll as columns. Returns false if its records must be added one by one, as replays and tombstones must. */
     boolean addAsColumns(FetchedBlock consumed) {
         TopicPartition partition = consumed.partition();
         boolean isPlain = size() == 0

@@ -96,7 +96,7 @@ final class SinkPolling implements SinkSteps.Host {
                 new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, whole.corrections());
     }
 
-    /** Follows the wishes that the connector has stated in its start. */
+    /** Switches the consumer to blocks, if the started task prefers batches. */
     void onStarted() {
         if (context.prefersBatches() && batch.takesColumns()) {
             blocks = BlockCollector.installIn(consumer);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class AvroBatchCodec {
     private static final int NO_UNION = -1;
 
-    /** @param nullIndex that of null in a union of two types */
-    private record Slot(VectorType type, int nullIndex, int precision) {}
+    /** @param nullIndex the position of null in a union of two types, or {@link #NO_UNION} */
+    private record Slot(int nullIndex, int precision) {}
 
     private final Slot[] slots;
 
@@ -37,7 +37,6 @@ public final class AvroBatchCodec {
             }
             VectorType own = model.column(i).type();
             slots[i] = new Slot(
-                    own,
                     nullIndex,
                     own == VectorType.DECIMAL
                             ? AvroTypes.number(member, Props.PRECISION, Integer.MAX_VALUE)
@@ -95,7 +94,7 @@ public final class AvroBatchCodec {
                 }
                 continue;
             }
-            switch (slot.type) {
+            switch (column.type()) {
                 case BOOLEAN -> out.writeBoolean(column.getLong(row) != 0);
                 case FLOAT32 -> out.writeLittleEndian(column.getLong(row), Float.BYTES);
                 case FLOAT64 -> out.writeLittleEndian(column.getLong(row), Double.BYTES);

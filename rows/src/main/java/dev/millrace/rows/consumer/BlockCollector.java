@@ -1,6 +1,6 @@
 package dev.millrace.rows.consumer;
 
-import dev.millrace.rows.ClientFields;
+import dev.millrace.rows.ClientInternals;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,11 +43,12 @@ import org.jspecify.annotations.Nullable;
 public final class BlockCollector extends FetchCollector<byte[], byte[]> implements AutoCloseable {
     private static final int SMALL_BLOCKS_PER_POLL = 8;
     private static final VarHandle QUEUE =
-            ClientFields.handle(FetchBuffer.class, "completedFetches", ConcurrentLinkedQueue.class);
+            ClientInternals.handle(FetchBuffer.class, "completedFetches", ConcurrentLinkedQueue.class);
     private static final VarHandle ANSWER =
-            ClientFields.handle(CompletedFetch.class, "partitionData", PartitionData.class);
-    private static final VarHandle RECORDS_READ = ClientFields.handle(CompletedFetch.class, "recordsRead", int.class);
-    private static final VarHandle BYTES_READ = ClientFields.handle(CompletedFetch.class, "bytesRead", int.class);
+            ClientInternals.handle(CompletedFetch.class, "partitionData", PartitionData.class);
+    private static final VarHandle RECORDS_READ =
+            ClientInternals.handle(CompletedFetch.class, "recordsRead", int.class);
+    private static final VarHandle BYTES_READ = ClientInternals.handle(CompletedFetch.class, "bytesRead", int.class);
 
     private final FetchConfig config;
     private final BufferSupplier buffers = BufferSupplier.create();
@@ -74,22 +75,22 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
     /** Changes a consumer before its first poll. Returns null for one with interceptors, or with another group protocol than the classic one. */
     public static @Nullable BlockCollector installIn(Consumer<byte[], byte[]> consumer) {
         Object classic = consumer instanceof KafkaConsumer
-                ? ClientFields.get(KafkaConsumer.class, consumer, "delegate", Object.class)
+                ? ClientInternals.get(KafkaConsumer.class, consumer, "delegate", Object.class)
                 : consumer;
         if (!(classic instanceof ClassicKafkaConsumer)
-                || !ClientFields.get(ClassicKafkaConsumer.class, classic, "interceptors", ConsumerInterceptors.class)
+                || !ClientInternals.get(ClassicKafkaConsumer.class, classic, "interceptors", ConsumerInterceptors.class)
                         .isEmpty()) {
             return null;
         }
-        Object fetcher = ClientFields.get(ClassicKafkaConsumer.class, classic, "fetcher", Object.class);
-        FetchCollector<?, ?> own = ClientFields.get(Fetcher.class, fetcher, "fetchCollector", FetchCollector.class);
+        Object fetcher = ClientInternals.get(ClassicKafkaConsumer.class, classic, "fetcher", Object.class);
+        FetchCollector<?, ?> own = ClientInternals.get(Fetcher.class, fetcher, "fetchCollector", FetchCollector.class);
         var collector = new BlockCollector(own, part(own, "fetchConfig", FetchConfig.class));
-        ClientFields.set(Fetcher.class, fetcher, "fetchCollector", collector);
+        ClientInternals.set(Fetcher.class, fetcher, "fetchCollector", collector);
         return collector;
     }
 
     private static <T> T part(FetchCollector<?, ?> own, String name, Class<T> type) {
-        return ClientFields.get(FetchCollector.class, own, name, type);
+        return ClientInternals.get(FetchCollector.class, own, name, type);
     }
 
     private static FetchConfig withOneRecordPerPoll(FetchConfig own) {
@@ -173,15 +174,15 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
             boolean hasAborts =
                     config.isolationLevel == IsolationLevel.READ_COMMITTED && answer.abortedTransactions() != null;
             var reader = new BlockReader(
-                    ClientFields.get(CompletedFetch.class, valid, "partition", TopicPartition.class),
-                    ClientFields.get(CompletedFetch.class, valid, "nextFetchOffset", Long.class),
+                    ClientInternals.get(CompletedFetch.class, valid, "partition", TopicPartition.class),
+                    ClientInternals.get(CompletedFetch.class, valid, "nextFetchOffset", Long.class),
                     batches.iterator(),
                     new AbortedBatches(hasAborts ? answer.abortedTransactions() : List.of()),
                     config.checkCrcs,
                     buffers);
             var standIns = new StandIns(valid, reader);
             unfinished.add(standIns);
-            ClientFields.set(CompletedFetch.class, valid, "batches", standIns);
+            ClientInternals.set(CompletedFetch.class, valid, "batches", standIns);
         }
         return valid;
     }
@@ -226,7 +227,7 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
         /** The consumer asks for a partition's next records once its fetch is drained. A seek or a rebalance may drain it amid a batch. */
         boolean closeIfDone() {
             if (reader.isAtEnd()) {
-                ClientFields.call(fetch, "drain");
+                ClientInternals.call(fetch, "drain");
             }
             if (fetch.isConsumed()) {
                 reader.close();

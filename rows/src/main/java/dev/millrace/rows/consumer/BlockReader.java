@@ -33,7 +33,7 @@ final class BlockReader {
     private record OpenBatch(FetchedBlock.Origin origin, InputStream records, long nextOffset) {}
 
     private @Nullable OpenBatch open;
-    private boolean hasBatchesLeft = true;
+
     private int recordsLeft;
     private long nextOffset;
     private int leaderEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
@@ -72,7 +72,7 @@ final class BlockReader {
     }
 
     boolean isAtEnd() {
-        return failure == null && open == null && !hasBatchesLeft;
+        return failure == null && open == null && !batches.hasNext();
     }
 
     /** Returns the uncompressed size of the last block. */
@@ -92,7 +92,7 @@ final class BlockReader {
         var block = new FetchedBlock(partition, Math.min(lastBlockRecords, recordsMax));
         dropReadBytes(new byte[Math.min(position, BLOCK_BYTES_MAX) + 2 * READ_BYTES]);
         try {
-            while (block.size() < recordsMax && position < BLOCK_BYTES_MAX && (open != null || hasNextBatch())) {
+            while (block.size() < recordsMax && position < BLOCK_BYTES_MAX && (open != null || batches.hasNext())) {
                 if (open == null) {
                     enter((DefaultRecordBatch) batches.next());
                 } else if (recordsLeft > 0) {
@@ -111,11 +111,6 @@ final class BlockReader {
         block.finish(bytes);
         lastBlockRecords = block.size();
         return block;
-    }
-
-    private boolean hasNextBatch() {
-        hasBatchesLeft = batches.hasNext();
-        return hasBatchesLeft;
     }
 
     private void enter(DefaultRecordBatch batch) {

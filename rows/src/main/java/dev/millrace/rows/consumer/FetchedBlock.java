@@ -19,9 +19,9 @@ import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/** Fetched records of one partition, as ranges of their uncompressed bytes. A record is made only when it is asked for. One thread at a time. */
+/** Fetched records of one partition, as ranges of their uncompressed bytes. Each call of {@link #get} creates a record. One thread at a time. */
 public final class FetchedBlock extends AbstractList<ConsumerRecord<byte[], byte[]>> {
-    /** What the records of one of Kafka's batches have in common. */
+    /** The header fields of the batch that a record comes from. */
     record Origin(
             long baseOffset, long baseTimestamp, long maxTimestamp, TimestampType timestampType, int leaderEpoch) {}
 
@@ -117,7 +117,7 @@ public final class FetchedBlock extends AbstractList<ConsumerRecord<byte[], byte
                 origin.timestampType == TimestampType.LOG_APPEND_TIME ? origin.maxTimestamp : null);
         var headers = new RecordHeaders();
         for (Header header : record.headers()) {
-            headers.add(header.key(), header.value()); // Until it is read, a header keeps the whole block in memory.
+            headers.add(header.key(), header.value()); // Kafka's lazy header would retain the whole block.
         }
         return new ConsumerRecord<>(
                 partition.topic(),

@@ -1,6 +1,6 @@
 package dev.millrace.rows.producer;
 
-import dev.millrace.rows.ClientFields;
+import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.binary.BinaryOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -25,23 +25,25 @@ public final class BlockAppender {
     private static final int FRAME_BYTES_MAX = 32;
 
     private static final VarHandle BUILDER =
-            ClientFields.handle(ProducerBatch.class, "recordsBuilder", MemoryRecordsBuilder.class);
-    private static final VarHandle THUNKS = ClientFields.handle(ProducerBatch.class, "thunks", List.class);
-    private static final VarHandle BATCH_RECORDS = ClientFields.handle(ProducerBatch.class, "recordCount", int.class);
+            ClientInternals.handle(ProducerBatch.class, "recordsBuilder", MemoryRecordsBuilder.class);
+    private static final VarHandle THUNKS = ClientInternals.handle(ProducerBatch.class, "thunks", List.class);
+    private static final VarHandle BATCH_RECORDS =
+            ClientInternals.handle(ProducerBatch.class, "recordCount", int.class);
     private static final VarHandle STREAM =
-            ClientFields.handle(MemoryRecordsBuilder.class, "appendStream", DataOutputStream.class);
-    private static final VarHandle RECORDS = ClientFields.handle(MemoryRecordsBuilder.class, "numRecords", int.class);
+            ClientInternals.handle(MemoryRecordsBuilder.class, "appendStream", DataOutputStream.class);
+    private static final VarHandle RECORDS =
+            ClientInternals.handle(MemoryRecordsBuilder.class, "numRecords", int.class);
     private static final VarHandle BYTES =
-            ClientFields.handle(MemoryRecordsBuilder.class, "uncompressedRecordsSizeInBytes", int.class);
+            ClientInternals.handle(MemoryRecordsBuilder.class, "uncompressedRecordsSizeInBytes", int.class);
     private static final VarHandle LAST_OFFSET =
-            ClientFields.handle(MemoryRecordsBuilder.class, "lastOffset", Long.class);
+            ClientInternals.handle(MemoryRecordsBuilder.class, "lastOffset", Long.class);
     private static final VarHandle BASE_TIMESTAMP =
-            ClientFields.handle(MemoryRecordsBuilder.class, "baseTimestamp", Long.class);
+            ClientInternals.handle(MemoryRecordsBuilder.class, "baseTimestamp", Long.class);
 
     private final BinaryOutput run = new BinaryOutput();
 
     /**
-     * Appends the first of some rows, and returns their number: 0 if the batch is full or closed. The caller holds the lock of the batch's queue.
+     * Appends one run of rows, and returns their number: 0 if the batch is full or closed. The caller holds the lock of the batch's queue.
      *
      * @param rows has the wanted rows of the block from the index {@code from} to before {@code to}
      */
@@ -64,7 +66,7 @@ public final class BlockAppender {
         return next - from;
     }
 
-    /** @param records the batch's number with those of the run */
+    /** @param records the number of records in the batch, including the run */
     private void addRun(ProducerBatch batch, MemoryRecordsBuilder builder, int records) {
         try {
             ((DataOutputStream) STREAM.get(builder)).write(run.array(), 0, run.size());

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordBlock {
     /** A producer that takes blocks within a transaction. */
     public interface Sender {
-        /** @param callback gets the results of some records, among them the last of each partition; the commit fails if any other does */
+        /** @param callback gets the results of some records, among them the last of each partition; the commit fails if any record is refused */
         void send(RecordBlock block, Callback callback);
     }
 

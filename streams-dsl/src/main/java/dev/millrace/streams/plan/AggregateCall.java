@@ -34,7 +34,7 @@ public record AggregateCall(
         MAX,
         /** Takes lists that end with a text and its delimiter, which may be null. Joins the texts in the order of the lists. */
         STRING_AGG,
-        /** As a distinct {@link #STRING_AGG}, but lists count as equal if all before their texts is, as for 1.0 and 1.00. */
+        /** As a distinct {@link #STRING_AGG}, but only the sort keys before the text decide which items are equal. So 1.0 and 1.00 count once. */
         DISTINCT_LIST,
         PERCENTILE_CONT,
         PERCENTILE_DISC,

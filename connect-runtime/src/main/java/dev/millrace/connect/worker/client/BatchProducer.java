@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker.client;
 
-import dev.millrace.rows.ClientFields;
+import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.producer.BlockAppender;
 import dev.millrace.rows.producer.RecordBlock;
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
 
-    private final Metadata cluster = ClientFields.get(KafkaProducer.class, this, "metadata", Metadata.class);
+    private final Metadata cluster = ClientInternals.get(KafkaProducer.class, this, "metadata", Metadata.class);
     private final RecordAccumulator batches =
-            ClientFields.get(KafkaProducer.class, this, "accumulator", RecordAccumulator.class);
+            ClientInternals.get(KafkaProducer.class, this, "accumulator", RecordAccumulator.class);
     private final BlockAppender appender = new BlockAppender();
     private final int batchBytes;
     private final Map<String, Topic> topics = new HashMap<>();
@@ -163,7 +163,10 @@ final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
         }
     }
 
-    /** Two more rows take the usual way, for their callbacks: the last tells the partition's end, and the largest a topic's refusal of large records. */
+    /**
+     * Sends the rows of one partition. The last row and the block's largest row are sent as single records, to get callbacks. The last one reports
+     * the partition's end offset, and the largest one reports the error if rows exceed the topic's limit.
+     */
     private void send(RecordBlock block, int[] rows, int partition, Callback callback) {
         var id = new TopicPartition(block.topic(), partition);
         int largest = Arrays.binarySearch(rows, block.largest());

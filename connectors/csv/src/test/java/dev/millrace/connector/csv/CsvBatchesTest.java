@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares a task that fills batches with one that makes each record. */
+/** Compares a task's output with and without batches. */
 class CsvBatchesTest {
     /** The type of each column, its usual cell, and rare ones. */
     private static final List<List<String>> COLUMNS = List.of(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("JavaUtilDate") // Connect's class for dates and times.
 public final class ColumnVector {
     /** A long holds each number with so many digits. */
-    public static final int DECIMAL_DIGITS_MAX = 18;
+    private static final int DECIMAL_DIGITS_MAX = 18;
 
     static final long DAY_MS = 86_400_000;
 

@@ -4,7 +4,7 @@ import java.util.AbstractList;
 import java.util.function.IntFunction;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** A sink's records of one partition and schema, without headers or tombstones. A record is made only when it is asked for. Task's thread only. */
+/** A sink's records of one partition and schema, without headers or tombstones. Each call of {@link #get} creates a record. Task's thread only. */
 public final class ColumnarSinkRecords extends AbstractList<SinkRecord> {
     private final SchemaAndRows values;
     private final IntFunction<SinkRecord> records;

@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A source's records of one topic, schema and source partition, without headers. A record is made only when it is asked for. One thread at a time. */
+/** A source's records of one topic, schema and source partition, without headers. Each call of {@link #get} creates a record. One thread at a time. */
 public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
     private final SourceRecord model;
     private final @Nullable SchemaAndRows keys;

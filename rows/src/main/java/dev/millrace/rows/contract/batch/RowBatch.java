@@ -8,7 +8,7 @@ public final class RowBatch {
     private int capacity;
     private int size;
 
-    /** @param capacity that of the columns */
+    /** @param capacity the number of rows that the columns have room for */
     public RowBatch(ColumnVector[] columns, int capacity) {
         this.columns = columns;
         this.capacity = capacity;
@@ -50,7 +50,7 @@ public final class RowBatch {
         return with(indexes.mapToObj(this::column).toArray(ColumnVector[]::new));
     }
 
-    /** Returns as many rows in other columns, for reading. */
+    /** Returns a read-only batch of the same size with other columns. */
     public RowBatch with(ColumnVector[] others) {
         var view = new RowBatch(others, size);
         view.size = size;

@@ -13,7 +13,7 @@ public interface FileLayout {
 
         void write(byte[] row) throws IOException;
 
-        /** Writes the batch of a {@link RowEncoder} that makes such. */
+        /** Writes an encoded batch, if the format {@linkplain SinkFormat#takesBatches takes batches}. */
         default void write(RowBatch rows) throws IOException {
             throw new UnsupportedOperationException("This format takes single rows");
         }

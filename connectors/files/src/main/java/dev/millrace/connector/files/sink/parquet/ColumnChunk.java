@@ -82,7 +82,7 @@ final class ColumnChunk {
         }
     }
 
-    /** Adds some of the {@link StoredVectors} of a column at the top level. */
+    /** Adds a range of rows to a column that is not nested. The vector comes from {@link StoredVectors}. */
     void add(ColumnVector vector, int from, int to) {
         int definition = type.isRepetition(Type.Repetition.REQUIRED) ? 0 : 1;
         for (int row = from; row < to; row++) {

@@ -6,8 +6,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
 /** Reaches private members of Kafka's clients, which have no API for whole batches. Their version is pinned, and tests fail if such a member changes. */
-public final class ClientFields {
-    private ClientFields() {}
+public final class ClientInternals {
+    private ClientInternals() {}
 
     public static VarHandle handle(Class<?> owner, String name, Class<?> type) {
         try {
