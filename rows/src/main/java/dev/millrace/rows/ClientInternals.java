@@ -4,10 +4,18 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Reaches private members of Kafka's clients, which have no API for whole batches. Their version is pinned, and tests fail if such a member changes. */
 public final class ClientInternals {
+    static final String VERSION = "4.3.2";
+
     private ClientInternals() {}
+
+    /** Returns whether the pinned version is in use. A program with the streams library may bring another. */
+    public static boolean areKnown() {
+        return AppInfoParser.getVersion().equals(VERSION);
+    }
 
     public static VarHandle handle(Class<?> owner, String name, Class<?> type) {
         try {

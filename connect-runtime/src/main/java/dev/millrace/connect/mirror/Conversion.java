@@ -1,5 +1,6 @@
 package dev.millrace.connect.mirror;
 
+import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,10 @@ public interface Conversion {
 
     /** Adds a read row to a round, unless it is filtered out. */
     void addRow(SourceRecord row, Round round);
+
+    default void addRows(List<SourceRecord> rows, Round round) {
+        rows.forEach(row -> addRow(row, round));
+    }
 
     /** Returns the record of a change from a log: a tombstone if the row is filtered out; null if that is filtered out too. */
     @Nullable

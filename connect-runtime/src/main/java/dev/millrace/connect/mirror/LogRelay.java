@@ -197,7 +197,7 @@ public final class LogRelay {
 
     private void takeForReading(SourceEvent event, Round reading) {
         if (event instanceof SourceEvent.Rows rows) {
-            rows.records().forEach(row -> conversion.addRow(row, reading));
+            conversion.addRows(rows.records(), reading);
         } else if (event instanceof SourceEvent.Progress progress && reading.sendsAtOnce(progress.topic())) {
             out.store(progress.offset());
         } else if (event instanceof SourceEvent.Compare compare) {

@@ -1,6 +1,7 @@
 package dev.millrace.connect.mirror;
 
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.producer.RecordBlock;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -9,6 +10,12 @@ public interface MirrorOutput {
 
     /** @param origin has the record's source offset */
     void accept(SourceRecord origin, ProducerRecord<byte[], byte[]> record);
+
+    default void acceptAll(SourceRecord origin, RecordBlock records) {
+        for (int row = 0; row < records.size(); row++) {
+            accept(origin, records.record(row, records.partition()));
+        }
+    }
 
     void store(SourceEvent.Offset offset);
 

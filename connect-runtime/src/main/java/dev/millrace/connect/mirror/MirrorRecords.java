@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.json.SchemaHeader;
+import dev.millrace.rows.producer.RecordBlock;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
@@ -66,6 +67,11 @@ public final class MirrorRecords {
             record.headers().add(Mirror.REPLACES, row.topic().getBytes(UTF_8));
         }
         return record;
+    }
+
+    /** Marks rows with new keys as this mirror's. */
+    void mark(RecordBlock rows) {
+        rows.addHeader(owner);
     }
 
     /** Marks a record from a log as this mirror's. */

@@ -3,6 +3,7 @@ package dev.millrace.connect.mirror;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.SourceEvent.Read;
+import dev.millrace.rows.producer.RecordBlock;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -119,6 +120,20 @@ public final class Round {
             }
             table.snapshot.add(row);
             compared++;
+        }
+    }
+
+    /** Takes converted rows that have passed no transformation. The {@linkplain #listen listener} may miss them. */
+    public void addAll(SourceRecord first, RecordBlock rows) {
+        Table table = table(rows.topic());
+        if (table.isNew && table.hasRecords && rows.keys() != null && rows.partition() == null) {
+            table.snapshot.noteAll(rows);
+            records.mark(rows);
+            out.acceptAll(table.changing, rows);
+        } else {
+            for (int row = 0; row < rows.size(); row++) {
+                add(first, rows.record(row, rows.partition()));
+            }
         }
     }
 

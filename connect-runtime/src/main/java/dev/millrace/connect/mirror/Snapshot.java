@@ -6,6 +6,8 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.producer.RecordBlock;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -67,11 +69,29 @@ public final class Snapshot {
         isEmpty = false;
     }
 
+    /** Does the same for rows with keys. */
+    void noteAll(RecordBlock rows) {
+        ColumnVector keys = Objects.requireNonNull(rows.keys());
+        ColumnVector values = rows.values();
+        byte[] suffix = MirrorRecords.content(new byte[0], rows.record(0, null).headers());
+        for (int row = 0; row < rows.size(); row++) {
+            reserve(2 * Integer.BYTES).putInt(keys.length(row)).putInt(values.length(row));
+            note(keys.bytes(), keys.start(row), keys.length(row));
+            note(values.bytes(), values.start(row), values.length(row));
+            note(suffix);
+            isEmpty = false;
+        }
+    }
+
     private void note(byte[] bytes) {
-        if (reserve(bytes.length).remaining() >= bytes.length) {
-            undigested.put(bytes);
+        note(bytes, 0, bytes.length);
+    }
+
+    private void note(byte[] bytes, int start, int length) {
+        if (reserve(length).remaining() >= length) {
+            undigested.put(bytes, start, length);
         } else {
-            digest.update(bytes);
+            digest.update(bytes, start, length);
         }
     }
 

@@ -92,7 +92,7 @@ public final class Converters {
     }
 
     boolean takeBatches() {
-        return keys instanceof BatchConverter && values instanceof BatchConverter;
+        return keys instanceof BatchConverter && values instanceof BatchConverter && headers.isSimple();
     }
 
     /** Returns null if the rows have to be converted one by one. The converters must {@link #takeBatches}. */
@@ -104,37 +104,62 @@ public final class Converters {
         ColumnVector valueBytes = keyRows != null && keyBytes == null
                 ? null
                 : ((BatchConverter) values).fromRows(model.topic(), batch.values());
-        return valueBytes == null
-                ? null
-                : new RecordBlock(
-                        model.topic(),
-                        model.kafkaPartition(),
-                        timestamp(model.timestamp()),
-                        keyBytes,
-                        valueBytes,
-                        batch.size());
-    }
-
-    /** Returns null if the records have to be converted one by one. The converters must {@link #takeBatches}. */
-    @Nullable
-    ColumnarSinkRecords toRows(FetchedBlock records) {
-        String topic = records.partition().topic();
-        ColumnVector keyBytes = records.keys();
-        if (records.hasHeaders()
-                || (keyBytes != null && ((BatchConverter) keys).toRows(topic, keyBytes, records.size()) == null)) {
+        if (valueBytes == null) {
             return null;
         }
-        SchemaAndRows rows = ((BatchConverter) values).toRows(topic, records.values(), records.size());
+        var block = new RecordBlock(
+                model.topic(),
+                model.kafkaPartition(),
+                timestamp(model.timestamp()),
+                keyBytes,
+                valueBytes,
+                batch.size());
+        headersOut(model).forEach(block::addHeader);
+        return block;
+    }
+
+    /**
+     * Returns null if the records have to be converted one by one. The converters must {@link #takeBatches}.
+     *
+     * @param first the first record, just converted, with the topic that all get
+     */
+    @Nullable
+    ColumnarSinkRecords toRows(FetchedBlock records, SinkRecord first) {
+        boolean lacksKeys = records.keys().isNull(0);
+        // Runs may differ in a header that sinks don't see, such as the number of a mirror's transaction.
+        for (int row = 0; row < records.size(); row = records.runEnd(row)) {
+            if (records.values().isNull(row)
+                    || records.keys().isNull(row) != lacksKeys
+                    || (row > 0 && !headersIn(records.get(row)).equals(first.headers()))) {
+                return null;
+            }
+        }
+        SchemaAndRows keyRows = lacksKeys ? null : toRows(keys, records, records.keys());
+        SchemaAndRows rows = lacksKeys || keyRows != null ? toRows(values, records, records.values()) : null;
         return rows == null
                 ? null
-                : new ColumnarSinkRecords(rows, row -> {
-                    ConsumerRecord<byte[], byte[]> record = records.get(row);
-                    return sinkRecord(
-                            record,
-                            keyIn(record),
-                            new SchemaAndValue(rows.schema().schema(), rows.value(row)),
-                            headersIn(record));
+                : new ColumnarSinkRecords(keyRows, rows, row -> {
+                    ConsumerRecord<byte[], byte[]> consumed = records.get(row);
+                    return new ConsumedRecord(
+                            consumed,
+                            consumed,
+                            new SinkRecord(
+                                    first.topic(),
+                                    consumed.partition(),
+                                    first.keySchema(),
+                                    keyRows == null ? null : keyRows.value(row),
+                                    first.valueSchema(),
+                                    rows.value(row),
+                                    consumed.offset(),
+                                    timestamp(consumed.timestamp()),
+                                    consumed.timestampType(),
+                                    first.headers().duplicate()));
                 });
+    }
+
+    private static @Nullable SchemaAndRows toRows(Converter converter, FetchedBlock records, ColumnVector part) {
+        return ((BatchConverter) converter)
+                .toRows(records.partition().topic(), records.headers(0), part, records.size());
     }
 
     private static SinkRecord sinkRecord(

@@ -2,7 +2,6 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.task.TransactionRequests.Request;
 import dev.millrace.rows.contract.SourceEvent;
-import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.producer.RecordBlock;
 import java.time.Duration;
@@ -131,7 +130,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     }
 
     @Override
-    public void sendBlock(ColumnarSourceRecords originals, RecordBlock block) {
+    public void sendBlock(List<SourceRecord> originals, RecordBlock block) {
         begin();
         records.add(originals, block);
         unflushedBytes += block.bytes();
@@ -142,7 +141,8 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
             throwIfRefused();
             throw e;
         }
-        offsets.put(originals.model().sourcePartition(), originals.lastOffset());
+        SourceRecord last = originals.get(block.size() - 1);
+        offsets.put(last.sourcePartition(), last.sourceOffset());
         uncommitted += block.size();
     }
 

@@ -1,7 +1,6 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
-import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.Collection;
 import java.util.List;
@@ -106,7 +105,7 @@ public final class GroupedPolls implements SourceDelivery {
     }
 
     @Override
-    public void sendBlock(ColumnarSourceRecords originals, RecordBlock block) {
+    public void sendBlock(List<SourceRecord> originals, RecordBlock block) {
         delivery.sendBlock(originals, block);
     }
 

@@ -38,6 +38,10 @@ final class HeaderConversion {
         this.isSimple = converter.getClass() == SimpleHeaderConverter.class;
     }
 
+    boolean isSimple() {
+        return isSimple;
+    }
+
     RecordHeaders toBroker(ConnectRecord<?> record) {
         RecordHeaders result = new RecordHeaders();
         for (var header : record.headers()) {

@@ -3,10 +3,13 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.mirror.Conversion;
 import dev.millrace.connect.mirror.Round;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.producer.RecordBlock;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.data.Schema;
@@ -71,6 +74,21 @@ public final class MirrorConversion implements Conversion, AutoCloseable {
     @Override
     public boolean hasTransformations() {
         return !transformations.links().isEmpty();
+    }
+
+    boolean takesBatches() {
+        return !hasTransformations() && converters.takeBatches();
+    }
+
+    @Override
+    public void addRows(List<SourceRecord> rows, Round round) {
+        RecordBlock block =
+                rows instanceof ColumnarSourceRecords columns && takesBatches() ? converters.toBlock(columns) : null;
+        if (block == null) {
+            Conversion.super.addRows(rows, round);
+        } else {
+            round.addAll(rows.get(0), block);
+        }
     }
 
     @Override

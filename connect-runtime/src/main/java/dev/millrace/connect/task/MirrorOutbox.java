@@ -9,7 +9,9 @@ import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.producer.RecordBlock;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
@@ -39,6 +41,8 @@ public final class MirrorOutbox implements MirrorOutput {
     private sealed interface Change {}
 
     private record Row(SourceRecord origin, ProducerRecord<byte[], byte[]> record) implements Change {}
+
+    private record Rows(SourceRecord origin, RecordBlock block) implements Change {}
 
     private record Move(SourceEvent.Offset offset) implements Change {}
 
@@ -84,16 +88,39 @@ public final class MirrorOutbox implements MirrorOutput {
 
     @Override
     public void accept(SourceRecord origin, ProducerRecord<byte[], byte[]> record) {
-        if (origin.sourceOffset() != lastOffset) {
-            lastOffset = origin.sourceOffset();
-            offsets.put(new SourceEvent.Offset(origin.sourcePartition(), lastOffset));
-        }
-        counters.in(1);
-        uncommittedTopics.add(record.topic());
+        note(origin, record.topic(), 1);
         if (group != null) {
             record.headers().add(group);
         }
         changes.add(new Row(origin, record));
+    }
+
+    @Override
+    public void acceptAll(SourceRecord origin, RecordBlock records) {
+        if (!delivery.takesBlocks()) {
+            MirrorOutput.super.acceptAll(origin, records);
+            return;
+        }
+        note(origin, records.topic(), records.size());
+        if (group != null) {
+            records.addHeader(group);
+        }
+        changes.add(new Rows(origin, records));
+    }
+
+    private void note(SourceRecord origin, String topic, int records) {
+        if (origin.sourceOffset() != lastOffset) {
+            lastOffset = origin.sourceOffset();
+            offsets.put(new SourceEvent.Offset(origin.sourcePartition(), lastOffset));
+        }
+        counters.in(records);
+        uncommittedTopics.add(topic);
+    }
+
+    private int heldRecords() {
+        return changes.stream()
+                .mapToInt(change -> change instanceof Rows rows ? rows.block().size() : change instanceof Row ? 1 : 0)
+                .sum();
     }
 
     @Override
@@ -137,8 +164,7 @@ public final class MirrorOutbox implements MirrorOutput {
     void settle() {
         mustCommit = true;
         if (group != null) {
-            counters.dropped(
-                    (int) changes.stream().filter(Row.class::isInstance).count());
+            counters.dropped(heldRecords());
             changes.clear();
             uncommittedTopics.clear();
             group = null;
@@ -172,7 +198,7 @@ public final class MirrorOutbox implements MirrorOutput {
             transactionStartMs = nowMs;
         }
         long ageMsMax =
-                group != null ? GROUP_MS_MAX : changes.size() < BACKLOG_RECORDS ? 0 : GroupedPolls.TRANSACTION_MS_MAX;
+                group != null ? GROUP_MS_MAX : heldRecords() < BACKLOG_RECORDS ? 0 : GroupedPolls.TRANSACTION_MS_MAX;
         try {
             for (; !changes.isEmpty(); changes.remove()) {
                 send(changes.element());
@@ -208,18 +234,25 @@ public final class MirrorOutbox implements MirrorOutput {
     private void send(Change change) {
         if (change instanceof Move move) {
             delivery.store(move.offset());
+        } else if (change instanceof Rows rows) {
+            beforeRecords(rows.block().topic());
+            delivery.sendBlock(Collections.nCopies(rows.block().size(), rows.origin()), rows.block());
         } else if (change instanceof Row row) {
             ProducerRecord<byte[], byte[]> record = row.record();
-            topics.ensure(record.topic());
-            if (positions != null) {
-                positions.beforeRecord(record.topic());
-            }
+            beforeRecords(record.topic());
             delivery.send(row.origin(), record);
-            topicsInUse.add(record.topic());
             if (record.value() == null && record.headers().lastHeader(TableDescription.HEADER) != null) {
                 counters.ledger().onEmptyTable(record.topic());
             }
         }
+    }
+
+    private void beforeRecords(String topic) {
+        topics.ensure(topic);
+        if (positions != null) {
+            positions.beforeRecord(topic);
+        }
+        topicsInUse.add(topic);
     }
 
     void close(boolean failed, MirrorPositions.Completeness completeness) {

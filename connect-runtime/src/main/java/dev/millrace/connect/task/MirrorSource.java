@@ -33,7 +33,7 @@ public final class MirrorSource {
         this.metrics = new InstanceMetrics(context.pluginMetrics());
     }
 
-    void start(boolean allowsLog, long retriedMs) {
+    void start(boolean allowsLog, boolean prefersBatches, long retriedMs) {
         Map<String, String> settings = new HashMap<>(context.configs());
         if (!allowsLog) {
             settings.put(Mirror.USES_LOG, "false");
@@ -41,6 +41,9 @@ public final class MirrorSource {
         SourceTask task = tasks.get();
         if (task instanceof TableSourceTask tables) {
             tables.initializeMirror(cluster, Duration.ofMillis(retriedMs));
+            if (prefersBatches) {
+                tables.preferBatches();
+            }
         }
         vitals.observe(task);
         instance.start(task, new SourceContext(settings, context.offsetStorageReader(), null, metrics));

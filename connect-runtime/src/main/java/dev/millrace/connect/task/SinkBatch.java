@@ -12,12 +12,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Converts and transforms consumed records, and holds them until the connector accepts them. Task's thread only. */
 final class SinkBatch {
+
+    /** Fewer records don't pay for columns. */
+    private static final int COLUMNAR_RECORDS_MIN = 16;
 
     private final SinkTaskSettings settings;
     private final Transformations<SinkRecord> transformations;
@@ -53,22 +57,34 @@ final class SinkBatch {
     }
 
     boolean takesColumns() {
-        return transformations.links().isEmpty() && converters.takeBatches();
+        return converters.takeBatches() && transformations.onlyRenameTopics();
     }
 
     /** Takes a whole poll as columns. Returns false if its records must be added one by one, as replays and tombstones must. */
     boolean addAsColumns(FetchedBlock consumed) {
         TopicPartition partition = consumed.partition();
         boolean isPlain = size() == 0
+                && consumed.size() >= COLUMNAR_RECORDS_MIN
+                && takesColumns()
+                && !corrections.hasFound()
                 && !partition.topic().equals(settings.recovery().replayTopic())
                 && !dead.hasLetterFrom(partition, consumed.offset(0));
-        ColumnarSinkRecords rows = isPlain ? converters.toRows(consumed) : null;
+        ColumnarSinkRecords rows = isPlain ? toRows(consumed) : null;
         if (rows != null) {
             topicsInUse.add(partition.topic());
             settings.counters().ledger().of(partition).onRead(consumed);
             columnar = new Columnar(consumed, rows);
         }
         return rows != null;
+    }
+
+    private @Nullable ColumnarSinkRecords toRows(FetchedBlock consumed) {
+        try {
+            SinkRecord first = transformations.apply(converters.fromBroker(consumed.get(0)));
+            return first == null ? null : converters.toRows(consumed, first);
+        } catch (KafkaException reportedWithItsRecord) {
+            return null;
+        }
     }
 
     void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
@@ -170,7 +186,7 @@ final class SinkBatch {
 
     /** Returns a copy for the connector. It may hold the records for long, and only a report needs their consumed bytes. */
     List<SinkRecord> toPut(@Nullable OpenStep step) {
-        if (columnar != null && step == null) {
+        if (columnar != null && (step == null || step.takesAll())) {
             return columnar.rows();
         }
         List<SinkRecord> copy = new ArrayList<>(size());

@@ -1,7 +1,10 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.rows.consumer.BlockCollector;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -25,11 +28,33 @@ final class SinkInput implements WholeTransactions.Input {
     private final PausedPartitions pauses;
     private final SinkPorts ports;
     private @Nullable Consumer<byte[], byte[]> reader;
+    private @Nullable BlockCollector blocks;
 
     SinkInput(Consumer<byte[], byte[]> consumer, PausedPartitions pauses, SinkPorts ports) {
         this.consumer = consumer;
         this.pauses = pauses;
         this.ports = ports;
+    }
+
+    /** Call it before the first poll. */
+    void fetchBlocks(boolean forColumns) {
+        blocks = BlockCollector.installIn(consumer);
+        if (blocks != null && forColumns && !ports.limitsPolls()) {
+            blocks.setPollRecordsMax(ColumnarSinkRecords.SIZE_MAX);
+        }
+    }
+
+    @Override
+    public List<ConsumerRecord<byte[], byte[]>> unwrap(
+            TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        return blocks == null ? records : blocks.unwrap(partition, records);
+    }
+
+    void close() {
+        if (blocks != null) {
+            blocks.close();
+        }
+        consumer.close();
     }
 
     /** Returns a consumer's position without waiting for it. */

@@ -4,7 +4,6 @@ import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.whole.SinkSteps;
 import dev.millrace.connect.whole.WholeTransactions;
-import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.rows.consumer.FetchedBlock;
 import java.time.Duration;
 import java.util.Collection;
@@ -22,7 +21,6 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +55,7 @@ final class SinkPolling implements SinkSteps.Host {
     private final SinkTaskSettings settings;
     private final Consumer<byte[], byte[]> consumer;
     private final TaskClock clock;
-    private @Nullable BlockCollector blocks;
+    private final SinkInput input;
 
     SinkPolling(
             SinkTaskSettings settings,
@@ -72,7 +70,8 @@ final class SinkPolling implements SinkSteps.Host {
         this.consumer = consumer;
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
-        this.whole = new WholeTransactions(new SinkInput(consumer, pauses, ports), HeldMemory.HEAP);
+        this.input = new SinkInput(consumer, pauses, ports);
+        this.whole = new WholeTransactions(input, HeldMemory.HEAP);
         this.subscription =
                 new SinkSubscription(consumer, ports.sole(), settings.recovery().replayTopic());
         this.replaced = new ReplacedTopics(ports.writers());
@@ -98,16 +97,13 @@ final class SinkPolling implements SinkSteps.Host {
 
     /** Switches the consumer to blocks, if the started task prefers batches. */
     void onStarted() {
-        if (context.prefersBatches() && batch.takesColumns()) {
-            blocks = BlockCollector.installIn(consumer);
+        if (context.prefersBatches()) {
+            input.fetchBlocks(batch.takesColumns());
         }
     }
 
     void close() {
-        if (blocks != null) {
-            blocks.close();
-        }
-        consumer.close();
+        input.close();
     }
 
     /** @param isDelivering whether the task is neither paused nor waiting for a retry */
@@ -141,10 +137,11 @@ final class SinkPolling implements SinkSteps.Host {
         }
         try {
             for (TopicPartition partition : records.partitions()) {
-                List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
+                List<ConsumerRecord<byte[], byte[]>> consumed = input.unwrap(partition, records.records(partition));
                 offsets.read(consumed.get(consumed.size() - 1));
-                FetchedBlock block = blocks == null || context.wantsWholeTransactions() ? null : blocks.lastBlock();
-                if (block == null || !batch.addAsColumns(block)) {
+                if (!(consumed instanceof FetchedBlock block
+                        && block.size() == records.count()
+                        && batch.addAsColumns(block))) {
                     batch.add(partition, consumed);
                 }
             }

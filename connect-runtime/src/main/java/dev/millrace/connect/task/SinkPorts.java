@@ -10,11 +10,12 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The further means of a sink task that reads a mirror. They cost nothing before their first use.
+ * The further means of a sink task that reads a mirror or batches. They cost nothing before their first use.
  *
  * @param uncommittedReader creates a consumer without a group
  * @param filter the settings of each transformation up to the last filter; none without a filter
  * @param stepScratch is freed after each step
+ * @param limitsPolls whether the user has set {@code max.poll.records}
  */
 public record SinkPorts(
         Supplier<Consumer<byte[], byte[]>> uncommittedReader,
@@ -24,4 +25,5 @@ public record SinkPorts(
         @Nullable Positions positions,
         Scratch stepScratch,
         ReplacedTopics.Writers writers,
-        SoleTaskAssignor.Wish sole) {}
+        SoleTaskAssignor.Wish sole,
+        boolean limitsPolls) {}

@@ -1,8 +1,8 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
-import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.producer.RecordBlock;
+import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -28,7 +28,7 @@ public interface SourceDelivery {
     }
 
     /** Sends converted rows, if it {@link #takesBlocks}. */
-    default void sendBlock(ColumnarSourceRecords originals, RecordBlock block) {
+    default void sendBlock(List<SourceRecord> originals, RecordBlock block) {
         throw new UnsupportedOperationException("This delivery takes single records");
     }
 

@@ -1,8 +1,8 @@
 package dev.millrace.connect.task;
 
-import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,8 +60,8 @@ final class TransactionRecords implements Callback {
         }
     }
 
-    void add(ColumnarSourceRecords originals, RecordBlock block) {
-        Sent sent = byTopic.computeIfAbsent(block.topic(), first -> new Sent(originals.model()));
+    void add(List<SourceRecord> originals, RecordBlock block) {
+        Sent sent = byTopic.computeIfAbsent(block.topic(), first -> new Sent(originals.get(0)));
         sent.records += block.size();
         if (block.bytes(block.largest()) > sent.largestBytes) {
             sent.largest = originals.get(block.largest());

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.TableTransform;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -69,6 +70,13 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
             current = links.get(i).apply(current);
         }
         return current;
+    }
+
+    boolean onlyRenameTopics() {
+        return links.stream()
+                .allMatch(link -> link.predicate() == null
+                        && link.transformation() instanceof TableTransform<?> known
+                        && known.onlyRenamesTopics());
     }
 
     public List<Link<R>> links() {

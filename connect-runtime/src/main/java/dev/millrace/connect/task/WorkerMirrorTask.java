@@ -187,14 +187,14 @@ public final class WorkerMirrorTask implements WorkerTask {
                 ports.outbox());
         showIdle(false);
         counters.vitals().onCall(Vitals.Call.PLUGIN);
-        ports.source().start(allowsLog, nowMs - firstAttemptMs);
+        ports.source().start(allowsLog, conversion.takesBatches(), nowMs - firstAttemptMs);
     }
 
     private void read(Round reading) {
         counters.vitals().onCall(Vitals.Call.POLL);
         for (SourceEvent event : ports.source().poll()) {
             if (event instanceof SourceEvent.Rows rows) {
-                rows.records().forEach(row -> conversion.addRow(row, reading));
+                conversion.addRows(rows.records(), reading);
             } else if (event instanceof SourceEvent.Offset offset) {
                 ports.outbox().store(offset);
             } else if (event instanceof SourceEvent.Follow) {

@@ -126,6 +126,11 @@ public final class Corrections {
         return State.FOUND;
     }
 
+    /** Returns whether any row may be superseded. */
+    public boolean hasFound() {
+        return !found.isEmpty();
+    }
+
     public boolean isSuperseded(TopicPartition partition, long offset) {
         for (int i = 0; i < found.size(); i++) {
             Search done = found.get(i);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -39,8 +40,10 @@ record Group(String mirror, long number) {
     }
 
     static boolean hasNumbers(List<ConsumerRecord<byte[], byte[]>> records) {
-        for (ConsumerRecord<byte[], byte[]> record : records) {
-            if (record.headers().lastHeader(Mirror.TRANSACTION) != null) {
+        for (int row = 0;
+                row < records.size();
+                row = records instanceof FetchedBlock block ? block.runEnd(row) : row + 1) {
+            if (records.get(row).headers().lastHeader(Mirror.TRANSACTION) != null) {
                 return true;
             }
         }

@@ -45,6 +45,11 @@ public final class OpenStep implements SinkStep {
         return due == null || due.contains(record);
     }
 
+    /** Returns whether this pass has all records, and notes none of them. */
+    public boolean takesAll() {
+        return keys == null && due == null;
+    }
+
     /** Begins the next pass, and returns its topics; none if the step is done. */
     Set<String> nextPass() {
         Set<String> topics = putOffTopics;

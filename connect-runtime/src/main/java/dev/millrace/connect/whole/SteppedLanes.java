@@ -80,7 +80,7 @@ final class SteppedLanes {
                 others.put(partition, records);
             } else if (!lane.isParked()) {
                 lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
-                if (lane.mirror != null && Group.hasNumbers(records)) {
+                if (lane.mirror != null && Group.hasNumbers(input.unwrap(partition, records))) {
                     onChanges.accept(partition.topic());
                 }
                 if (lane.runs.isEmpty() && records.get(records.size() - 1).offset() < lane.endIn(ends)) {

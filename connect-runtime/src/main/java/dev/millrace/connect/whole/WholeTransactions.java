@@ -3,6 +3,7 @@ package dev.millrace.connect.whole;
 import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.whole.Lane.Ends;
 import dev.millrace.connect.whole.Lane.Run;
+import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,6 +43,12 @@ public final class WholeTransactions {
         long position(TopicPartition partition);
 
         void seek(TopicPartition partition, long offset);
+
+        /** Returns polled records as a {@link FetchedBlock} if they are one, and else unchanged. */
+        default List<ConsumerRecord<byte[], byte[]>> unwrap(
+                TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+            return records;
+        }
 
         /** Returns whether the connector has paused a partition. No group waits for it. */
         boolean isPaused(TopicPartition partition);
@@ -210,7 +217,7 @@ public final class WholeTransactions {
         }
         lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
         lane.arrivalStep = step;
-        if (lane.runs.isEmpty() && !Group.hasNumbers(records)) {
+        if (lane.runs.isEmpty() && !Group.hasNumbers(input.unwrap(partition, records))) {
             batch.put(partition, records);
         } else {
             records.forEach(record -> lane.add(record, corrections));

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.connect.sink.SinkTask;
@@ -96,7 +97,8 @@ record SinkFactory(
                                 : services.storage().positionsOf(owner.task().connector(), admin),
                         held(held, new ScratchFile(config.jobs().stateDir())),
                         writersOf(owner, held),
-                        sole),
+                        sole,
+                        clients.sinkConsumerSettings(owner).containsKey(ConsumerConfig.MAX_POLL_RECORDS_CONFIG)),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 services.topicsInUse(owner.task()),

@@ -69,7 +69,8 @@ class MirrorSinkTaskTest {
                 null,
                 new Blocks(),
                 topics -> null,
-                new SoleTaskAssignor.Wish(1));
+                new SoleTaskAssignor.Wish(1),
+                false);
     }
 
     static FilteredDeletes withoutFilter(Consumer<byte[], byte[]> ends) {
@@ -138,7 +139,8 @@ class MirrorSinkTaskTest {
                         positions,
                         new Blocks(),
                         topics -> complete,
-                        new SoleTaskAssignor.Wish(1)),
+                        new SoleTaskAssignor.Wish(1),
+                        false),
                 new Transformations<>(List.of(Links.of(new Filter(unwanted)))),
                 new Converters(
                         new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),

@@ -29,8 +29,7 @@ public final class AvroBatchCodec {
         Slot[] slots = new Slot[types.size()];
         for (int i = 0; i < slots.length; i++) {
             Schema type = types.get(i);
-            int nullIndex =
-                    type.isUnion() && type.getTypes().size() == 2 ? AvroTypes.nullIndex(type.getTypes()) : NO_UNION;
+            int nullIndex = AvroTypes.nullIndexOfOptional(type);
             Schema member = nullIndex == NO_UNION ? type : type.getTypes().get(1 - nullIndex);
             if (!carries(member, model.column(i))) {
                 return null;

@@ -81,8 +81,12 @@ public final class AvroDecoders {
 
     /** Returns a decoder that passes over a value, and returns null. */
     public static AvroDecoder skipping(Schema type) {
+        int nullIndex = AvroTypes.nullIndexOfOptional(type);
+        Schema member = nullIndex < 0 ? type : type.getTypes().get(1 - nullIndex);
         return in -> {
-            skip(type, in);
+            if (nullIndex < 0 || in.readIndex(2) != nullIndex) {
+                skip(member, in);
+            }
             return null;
         };
     }
@@ -108,7 +112,8 @@ public final class AvroDecoders {
         return left > 1 ? left - 1 : in.readBlockCount();
     }
 
-    private static void skip(Schema type, BinaryInput in) throws ValueException {
+    /** Passes over a value. */
+    public static void skip(Schema type, BinaryInput in) throws ValueException {
         switch (type.getType()) {
             case NULL -> {}
             case BOOLEAN -> in.skip(1);

@@ -116,4 +116,9 @@ public final class AvroTypes {
             throw new ValueException("has a default that does not fit its type");
         }
     }
+
+    /** Returns the position of null in a union with one other type; -1 for any other type. */
+    public static int nullIndexOfOptional(Schema type) {
+        return type.isUnion() && type.getTypes().size() == 2 ? nullIndex(type.getTypes()) : -1;
+    }
 }

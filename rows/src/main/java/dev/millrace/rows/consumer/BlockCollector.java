@@ -3,10 +3,13 @@ package dev.millrace.rows.consumer;
 import dev.millrace.rows.ClientInternals;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.ClassicKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.CompletedFetch;
@@ -41,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * place of a block, its own code sees a single empty record at the block's last offset, and so moves past the whole block. The consumer's thread only.
  */
 public final class BlockCollector extends FetchCollector<byte[], byte[]> implements AutoCloseable {
-    private static final int SMALL_BLOCKS_PER_POLL = 8;
+
     private static final VarHandle QUEUE =
             ClientInternals.handle(FetchBuffer.class, "completedFetches", ConcurrentLinkedQueue.class);
     private static final VarHandle ANSWER =
@@ -53,11 +56,16 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
     private final FetchConfig config;
     private final BufferSupplier buffers = BufferSupplier.create();
     private final List<StandIns> unfinished = new ArrayList<>();
+    private int pollRecordsMax;
     private int recordsMax;
-    private @Nullable FetchedBlock polled;
+
+    /** The last block of each partition in the last poll. */
+    private final Map<TopicPartition, FetchedBlock> polled = new HashMap<>();
 
     /** The block of the last stand-in. */
     private @Nullable FetchedBlock block;
+
+    private boolean isOfLargeFetch;
 
     @SuppressWarnings("unchecked") // Those of the consumer of bytes.
     private BlockCollector(FetchCollector<?, ?> own, FetchConfig config) {
@@ -70,6 +78,7 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
                 part(own, "metricsManager", FetchMetricsManager.class),
                 Time.SYSTEM);
         this.config = config;
+        this.pollRecordsMax = config.maxPollRecords;
     }
 
     /** Changes a consumer before its first poll. Returns null for one with interceptors, or with another group protocol than the classic one. */
@@ -89,6 +98,11 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
         return collector;
     }
 
+    /** Overrides {@code max.poll.records}. */
+    public void setPollRecordsMax(int records) {
+        pollRecordsMax = records;
+    }
+
     private static <T> T part(FetchCollector<?, ?> own, String name, Class<T> type) {
         return ClientInternals.get(FetchCollector.class, own, name, type);
     }
@@ -105,29 +119,37 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
                 own.isolationLevel);
     }
 
-    /** Returns the records of the last poll, if it had any; null if they are of several blocks, or of an old message format. */
-    public @Nullable FetchedBlock lastBlock() {
-        return polled;
+    /** Returns polled records as their block if they are one whole block of the last poll, and else unchanged. Kafka hides each list in a wrapper. */
+    public List<ConsumerRecord<byte[], byte[]>> unwrap(
+            TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        FetchedBlock last = polled.get(partition);
+        return last != null
+                        && last.size() == records.size()
+                        && last.offset(0) == records.get(0).offset()
+                        && last.offset(last.size() - 1)
+                                == records.get(last.size() - 1).offset()
+                ? last
+                : records;
     }
 
     @Override
     public Fetch<byte[], byte[]> collectFetch(FetchBuffer buffer) {
         Fetch<byte[], byte[]> all = Fetch.empty();
-        polled = null;
+        polled.clear();
         boolean isErrorQueued = hasError(buffer);
         try {
-            // A poll for each few records of many partitions would cost more than their blocks save.
-            while (all.numRecords() <= config.maxPollRecords / SMALL_BLOCKS_PER_POLL) {
-                recordsMax = config.maxPollRecords - all.numRecords();
+            // The small fetches of many partitions share a poll. The blocks of a large one each get their own.
+            while (all.numRecords() < pollRecordsMax) {
+                recordsMax = pollRecordsMax - all.numRecords();
                 Fetch<byte[], byte[]> next = collectBlock(buffer);
                 if (next.isEmpty()) {
                     break;
                 }
-                if (next.numRecords() > 0) {
-                    polled = all.numRecords() == 0 ? block : null;
+                if (block != null && !block.isEmpty()) {
+                    polled.put(block.partition(), block);
                 }
                 all.add(next);
-                if (isErrorQueued) {
+                if (isErrorQueued || (isOfLargeFetch && next.numRecords() > 0)) {
                     break;
                 }
             }
@@ -211,6 +233,7 @@ public final class BlockCollector extends FetchCollector<byte[], byte[]> impleme
                 return allDone();
             }
             block = read;
+            isOfLargeFetch = (int) RECORDS_READ.get(fetch) >= pollRecordsMax || !reader.isAtEnd();
             // These feed the consumer's metrics, which also count the stand-in.
             RECORDS_READ.set(fetch, (int) RECORDS_READ.get(fetch) + read.size() - 1);
             BYTES_READ.set(fetch, (int) BYTES_READ.get(fetch) + reader.blockBytes());

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -30,7 +31,7 @@ final class BlockReader {
     private final boolean checksCrcs;
     private final BufferSupplier buffers;
 
-    private record OpenBatch(FetchedBlock.Origin origin, InputStream records, long nextOffset) {}
+    private record OpenBatch(FetchedBlock.Origin origin, InputStream records, long nextOffset, int leaderEpoch) {}
 
     private @Nullable OpenBatch open;
 
@@ -108,7 +109,8 @@ final class BlockReader {
         if (failure != null && block.isEmpty()) {
             throw failure;
         }
-        block.finish(bytes);
+        // A reader may hold thousands of small blocks.
+        block.finish(position < READ_BYTES ? Arrays.copyOf(bytes, position) : bytes);
         lastBlockRecords = block.size();
         return block;
     }
@@ -126,8 +128,10 @@ final class BlockReader {
                     batch.baseTimestamp(),
                     batch.maxTimestamp(),
                     batch.timestampType(),
-                    batch.partitionLeaderEpoch());
-            open = new OpenBatch(origin, batch.recordInputStream(buffers), batch.nextOffset());
+                    Optional.of(batch.partitionLeaderEpoch())
+                            .filter(epoch -> epoch != RecordBatch.NO_PARTITION_LEADER_EPOCH));
+            open = new OpenBatch(
+                    origin, batch.recordInputStream(buffers), batch.nextOffset(), batch.partitionLeaderEpoch());
         }
     }
 
@@ -136,13 +140,13 @@ final class BlockReader {
         BinaryInput head = BinaryInput.ofRange(bytes, position, position + LENGTH_BYTES_MAX);
         int length = Math.addExact(head.readInt(), LENGTH_BYTES_MAX - head.remaining());
         require(batch, length);
-        block.add(batch.origin, bytes, position, position + length, nextOffset);
+        block.add(batch.origin, bytes, head.skip(0), position + length, nextOffset);
         position += length;
         recordsLeft--;
         if (block.isEmpty()) {
             dropReadBytes(bytes);
         } else {
-            moveTo(block.offset(block.size() - 1) + 1, batch.origin.leaderEpoch());
+            moveTo(block.offset(block.size() - 1) + 1, batch.leaderEpoch);
         }
     }
 
@@ -163,7 +167,7 @@ final class BlockReader {
         if (position < limit || batch.records.read() >= 0) {
             throw new IOException("a batch has more records than it states");
         }
-        moveTo(batch.nextOffset, batch.origin.leaderEpoch()); // Compaction may have removed its last records.
+        moveTo(batch.nextOffset, batch.leaderEpoch); // Compaction may have removed its last records.
         close();
     }
 

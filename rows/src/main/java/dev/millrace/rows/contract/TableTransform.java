@@ -19,6 +19,11 @@ public interface TableTransform<R extends ConnectRecord<R>> extends Transformati
         return false;
     }
 
+    /** Returns whether it changes nothing but the topic, and that alike for all records of a topic. Batches of rows can pass such a transformation. */
+    default boolean onlyRenamesTopics() {
+        return false;
+    }
+
     /** Returns whether each record stays in its topic. The worker asks a configured instance. */
     default boolean keepsTopics() {
         return true;

@@ -10,18 +10,17 @@ import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 
 /**
  * Writes runs of records into an open batch of Kafka's producer, without objects for each. Kafka has no API for that, so this sets the batch's
  * private counters. The version of its clients is pinned, and a test compares the result with that of their own appends. One thread at a time.
  */
-public final class BlockAppender {
+final class BlockAppender {
     /** The records of a run share one future. Each split of a refused batch chains another to it for each record, and Kafka follows that chain by recursion. */
     private static final int RUN_RECORDS_MAX = 128;
 
-    /** The length, attributes, time, offset, lengths of key and value, and number of headers. */
+    /** The length, attributes, time, offset, and lengths of key and value. */
     private static final int FRAME_BYTES_MAX = 32;
 
     private static final VarHandle BUILDER =
@@ -47,10 +46,12 @@ public final class BlockAppender {
      *
      * @param rows has the wanted rows of the block from the index {@code from} to before {@code to}
      */
-    public int append(ProducerBatch batch, RecordBlock block, int[] rows, int from, int to, long nowMs) {
+    int append(ProducerBatch batch, RecordBlock block, int[] rows, int from, int to, long nowMs) {
         ProducerRecord<byte[], byte[]> first = block.record(rows[from], null);
         long timestamp = first.timestamp() == null ? nowMs : first.timestamp();
-        if (batch.tryAppend(timestamp, first.key(), first.value(), new Header[0], null, nowMs) == null) {
+        if (batch.tryAppend(
+                        timestamp, first.key(), first.value(), first.headers().toArray(), null, nowMs)
+                == null) {
             return 0;
         }
         var builder = (MemoryRecordsBuilder) BUILDER.get(batch);
@@ -59,7 +60,8 @@ public final class BlockAppender {
         int records = builder.numRecords();
         int next = from + 1;
         run.begin(0);
-        while (next < end && builder.hasRoomFor(run.size() + block.bytes(rows[next]) + FRAME_BYTES_MAX)) {
+        while (next < end
+                && builder.hasRoomFor(run.size() + block.bytes(rows[next]) + block.headerBytes() + FRAME_BYTES_MAX)) {
             block.write(rows[next++], timestampDelta, records++, run);
         }
         addRun(batch, builder, records);

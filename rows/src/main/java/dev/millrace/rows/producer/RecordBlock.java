@@ -5,11 +5,15 @@ import static org.apache.kafka.common.utils.ByteUtils.sizeOfVarlong;
 
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.rows.contract.batch.ColumnVector;
+import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** The keys and values of many records for one topic, with one timestamp and no headers. */
+/** The keys and values of many records for one topic, with one timestamp and the same headers. */
 public final class RecordBlock {
     /** A producer that takes blocks within a transaction. */
     public interface Sender {
@@ -23,6 +27,8 @@ public final class RecordBlock {
     private final @Nullable ColumnVector keys;
     private final ColumnVector values;
     private final int size;
+    private final Headers headers = new RecordHeaders();
+    private byte[] encodedHeaders = {0};
     private int smallest;
     private int largest;
 
@@ -43,6 +49,31 @@ public final class RecordBlock {
             smallest = bytes(row) < bytes(smallest) ? row : smallest;
             largest = bytes(row) > bytes(largest) ? row : largest;
         }
+    }
+
+    /** Adds a header to all records. */
+    public void addHeader(Header added) {
+        Header[] all = headers.add(added).toArray();
+        var out = new BinaryOutput();
+        out.writeLong(all.length);
+        for (Header header : all) {
+            out.writeBytes(header.key().getBytes(StandardCharsets.UTF_8));
+            if (header.value() == null) {
+                out.writeLong(-1);
+            } else {
+                out.writeBytes(header.value());
+            }
+        }
+        encodedHeaders = out.toBytes();
+    }
+
+    /** Returns the size of one record's headers in a batch. */
+    public int headerBytes() {
+        return encodedHeaders.length;
+    }
+
+    public ColumnVector values() {
+        return values;
     }
 
     public String topic() {
@@ -86,14 +117,16 @@ public final class RecordBlock {
                 chosenPartition,
                 timestamp,
                 keys == null ? null : keys.copyOfBytes(row),
-                values.copyOfBytes(row));
+                values.copyOfBytes(row),
+                headers);
     }
 
     /** Writes a record as it stands in a batch of Kafka, whose varints are those of Avro. */
     void write(int row, long timestampDelta, int offsetDelta, BinaryOutput out) {
         int keyLength = keys == null ? -1 : keys.length(row);
         int valueLength = values.length(row);
-        out.writeLong(2L
+        out.writeLong(1L
+                + encodedHeaders.length
                 + sizeOfVarlong(timestampDelta)
                 + sizeOfVarint(offsetDelta)
                 + sizeOfVarint(keyLength)
@@ -108,6 +141,6 @@ public final class RecordBlock {
         }
         out.writeLong(valueLength);
         out.writeFixed(values.bytes(), values.start(row), valueLength);
-        out.writeByte(0); // The number of headers.
+        out.writeFixed(encodedHeaders);
     }
 }

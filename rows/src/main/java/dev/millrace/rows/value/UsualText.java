@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Month;
+import java.time.OffsetDateTime;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
@@ -108,6 +109,21 @@ public final class UsualText {
         }
         LocalDate date = LocalDate.of(year, month, day);
         return end - start == DATE_LENGTH ? date : timestamp(date, text, start + DATE_LENGTH, end);
+    }
+
+    /**
+     * Returns the microseconds since 1970 of such a timestamp; {@link #NONE} for any other text, and for a finer fraction.
+     *
+     * @param offset that of a text without one
+     */
+    public static long micros(byte[] text, int start, int end, ZoneOffset offset) {
+        Temporal time = time(text, start, end);
+        OffsetDateTime moment = time instanceof LocalDateTime local
+                ? local.atOffset(offset)
+                : time instanceof OffsetDateTime zoned ? zoned : null;
+        return moment == null || moment.getNano() % 1000 != 0
+                ? NONE
+                : moment.toEpochSecond() * 1_000_000 + moment.getNano() / 1000;
     }
 
     private static @Nullable Temporal timestamp(LocalDate date, byte[] text, int start, int end) {

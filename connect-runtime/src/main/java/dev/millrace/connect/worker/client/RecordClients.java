@@ -1,12 +1,12 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.rows.producer.OpenBatches;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.config.ConfigDef;
 
 /** Creates the clients for dead letters and single scans from the settings of other clients. */
 public final class RecordClients {
@@ -17,13 +17,7 @@ public final class RecordClients {
     private RecordClients() {}
 
     public static int requestBytesMax(Map<String, Object> producer) {
-        return number(producer, ProducerConfig.MAX_REQUEST_SIZE_CONFIG);
-    }
-
-    static int number(Map<String, Object> producer, String name) {
-        Object value = producer.getOrDefault(
-                name, ProducerConfig.configDef().defaultValues().get(name));
-        return (Integer) ConfigDef.parseType(name, value, ConfigDef.Type.INT);
+        return OpenBatches.number(producer, ProducerConfig.MAX_REQUEST_SIZE_CONFIG);
     }
 
     /** Returns a producer's settings with room for dead letters. {@link TopicLimitsCheck} applies the configured limit to other records. */

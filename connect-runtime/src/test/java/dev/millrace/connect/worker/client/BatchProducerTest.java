@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.rows.producer.OpenBatches;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,10 +129,10 @@ class BatchProducerTest {
 
     @Test
     void is_not_for_a_producer_with_plugins_or_with_requests_below_a_batch() {
-        assertThat(BatchProducer.suits(Map.of())).isTrue();
-        assertThat(BatchProducer.suits(Map.of("partitioner.class", "a.B"))).isFalse();
-        assertThat(BatchProducer.suits(Map.of("interceptor.classes", "a.B"))).isFalse();
-        assertThat(BatchProducer.suits(Map.of("max.request.size", "1000"))).isFalse();
+        assertThat(OpenBatches.suit(Map.of())).isTrue();
+        assertThat(OpenBatches.suit(Map.of("partitioner.class", "a.B"))).isFalse();
+        assertThat(OpenBatches.suit(Map.of("interceptor.classes", "a.B"))).isFalse();
+        assertThat(OpenBatches.suit(Map.of("max.request.size", "1000"))).isFalse();
     }
 
     /** Returns the metadata of the committed records, without their offsets: an abort drops the records that it finds unsent. */

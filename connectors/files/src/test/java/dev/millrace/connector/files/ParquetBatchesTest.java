@@ -182,7 +182,7 @@ class ParquetBatchesTest {
         RowBatch rows = schema.newBatch(0);
         poll.forEach(record ->
                 assertThat(BatchSchema.add((Struct) record.value(), rows)).isTrue());
-        return new ColumnarSinkRecords(new SchemaAndRows(schema, rows), row -> {
+        return new ColumnarSinkRecords(null, new SchemaAndRows(schema, rows), row -> {
             madeRecords++;
             return poll.get(row);
         });

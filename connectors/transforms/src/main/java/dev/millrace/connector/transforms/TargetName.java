@@ -62,6 +62,11 @@ public final class TargetName<R extends ConnectRecord<R>> extends RecordPlugin i
         return false;
     }
 
+    @Override
+    public boolean onlyRenamesTopics() {
+        return true;
+    }
+
     private String add(String topic) {
         String target = SPECIAL.matcher(prefix.matcher(topic).replaceFirst("")).replaceAll("_");
         String other = topicsByTarget.putIfAbsent(target.toLowerCase(Locale.ROOT), topic);

@@ -75,6 +75,15 @@ public final class ColumnVector {
         return Arrays.copyOfRange(bytes, start(row), start(row) + length(row));
     }
 
+    public boolean hasNull(int rows) {
+        for (int row = 0; row < rows; row++) {
+            if (nulls[row]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether the first rows have no number outside a range, which must include 0. */
     public boolean isWithin(int rows, long min, long max) {
         for (int row = 0; row < rows; row++) {
@@ -152,7 +161,12 @@ public final class ColumnVector {
     private boolean setText(int row, String text) {
         byte[] encoded = text.getBytes(UTF_8);
         setBytes(row, encoded, 0, encoded.length);
-        return text.equals(new String(encoded, UTF_8));
+        for (byte each : encoded) {
+            if (each == '?') {
+                return text.equals(new String(encoded, UTF_8));
+            }
+        }
+        return true;
     }
 
     public void setNull(int row) {
@@ -187,6 +201,33 @@ public final class ColumnVector {
         values[row] = ((long) start << Integer.SIZE) | length;
         nulls[row] = false;
         usedBytes += length;
+    }
+
+    /** Returns some rows for reading. Their bytes are not copied. */
+    public ColumnVector slice(int from, int to) {
+        var part = new ColumnVector(type, scale, 0);
+        part.values = Arrays.copyOfRange(values, from, to);
+        part.nulls = Arrays.copyOfRange(nulls, from, to);
+        part.bytes = bytes;
+        for (int row = from; row < to && type.hasBytes(); row++) {
+            part.usedBytes += length(row);
+        }
+        return part;
+    }
+
+    /** Returns whether a row has the same value as a row of another column of this type. */
+    public boolean isEqual(int row, ColumnVector other, int otherRow) {
+        if (!type.hasBytes() || nulls[row] || other.nulls[otherRow]) {
+            return nulls[row] == other.nulls[otherRow] && values[row] == other.values[otherRow];
+        }
+        int otherStart = other.start(otherRow);
+        return Arrays.equals(
+                bytes,
+                start(row),
+                start(row) + length(row),
+                other.bytes,
+                otherStart,
+                otherStart + other.length(otherRow));
     }
 
     void resize(int capacity) {

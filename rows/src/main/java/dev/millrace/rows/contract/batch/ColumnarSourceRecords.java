@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A source's records of one topic, schema and source partition, without headers. Each call of {@link #get} creates a record. One thread at a time. */
+/** A source's records of one topic, schema and source partition, with the same headers. Each call of {@link #get} creates a record. One thread at a time. */
 public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
     private final SourceRecord model;
     private final @Nullable SchemaAndRows keys;
@@ -15,7 +15,7 @@ public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
     private final IntFunction<Map<String, ?>> offsets;
 
     /**
-     * @param model has the source partition, the topic, the partition and the timestamp of all rows
+     * @param model has the source partition, the topic, the partition, the timestamp and the headers of all rows
      * @param offsets returns the source offset after a row
      */
     public ColumnarSourceRecords(
@@ -41,10 +41,6 @@ public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
         return values;
     }
 
-    public Map<String, ?> lastOffset() {
-        return offsets.apply(size() - 1);
-    }
-
     @Override
     public int size() {
         return values.rows().size();
@@ -61,6 +57,7 @@ public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
                 keys == null ? null : keys.value(row),
                 values.schema().schema(),
                 values.value(row),
-                model.timestamp());
+                model.timestamp(),
+                model.headers().duplicate());
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.rows.contract.batch;
 
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Rows as columns of primitives. To add a row, set each column at {@link #nextRow}, and call {@link #keepRow}. One thread at a time. */
@@ -55,6 +57,18 @@ public final class RowBatch {
         var view = new RowBatch(others, size);
         view.size = size;
         return view;
+    }
+
+    /** Returns some rows for reading. */
+    public RowBatch slice(int from, int to) {
+        Objects.checkFromToIndex(from, to, size);
+        if (to - from == size) {
+            return this;
+        }
+        var part = new RowBatch(new ColumnVector[columns.length], to - from);
+        Arrays.setAll(part.columns, index -> columns[index].slice(from, to));
+        part.size = to - from;
+        return part;
     }
 
     /** Returns the size of the values. */

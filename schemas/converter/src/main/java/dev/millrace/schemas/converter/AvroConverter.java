@@ -123,8 +123,8 @@ public final class AvroConverter implements BatchConverter, Versioned {
     }
 
     @Override
-    public @Nullable SchemaAndRows toRows(String topic, ColumnVector records, int count) {
-        return readers.lastReaderFor(topic, records.copyOfBytes(0)) instanceof PayloadReaders.Direct reader
+    public @Nullable SchemaAndRows toRows(String topic, Headers headers, ColumnVector records, int count) {
+        return readers.lastReaderFor(topic, headers, records.copyOfBytes(0)) instanceof PayloadReaders.Direct reader
                 ? reader.read(records, count)
                 : null;
     }

@@ -10,7 +10,6 @@ import dev.millrace.rows.contract.batch.SchemaAndRows;
 import dev.millrace.schemas.client.WireFormat;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ record BatchPlan(BatchSchema schema, AvroBatchCodec codec) {
     @Nullable
     ColumnVector write(RowBatch rows, int id) {
         // A scalar that is null has no bytes at all.
-        if (!schema.isStruct() && IntStream.range(0, rows.size()).anyMatch(rows.column(0)::isNull)) {
+        if (!schema.isStruct() && rows.column(0).hasNull(rows.size())) {
             return null;
         }
         byte[] prefix = new byte[WireFormat.PREFIX_BYTES];

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -57,7 +58,7 @@ class BatchPlanTest {
             return;
         }
         Schema readSchema = own.toConnectData(NAME, expected.get(0)).schema();
-        SchemaAndRows read = own.toRows(NAME, written, rows.size());
+        SchemaAndRows read = own.toRows(NAME, new RecordHeaders(), written, rows.size());
         assertThat(read.schema().schema()).isSameAs(readSchema);
         for (int row = 0; row < rows.size(); row++) {
             assertThat(written.copyOfBytes(row)).isEqualTo(expected.get(row));
@@ -99,7 +100,7 @@ class BatchPlanTest {
         for (int i = 0; i < 2_000; i++) {
             byte[] damaged = Arrays.copyOf(whole, whole.length + random.nextInt(-1, 2));
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-            SchemaAndRows read = converter.toRows(NAME, column(whole, damaged, whole), 3);
+            SchemaAndRows read = converter.toRows(NAME, new RecordHeaders(), column(whole, damaged, whole), 3);
             if (read == null) {
                 left++;
             } else {
@@ -115,9 +116,12 @@ class BatchPlanTest {
         byte[] record = topic.write(Schema.INT64_SCHEMA, 1L);
         converter.toConnectData(NAME, record);
 
-        assertThat(converter.toRows(NAME, column(record, record), 2)).isNotNull();
-        assertThat(converter.toRows(NAME, column(record, null), 2)).isNull();
-        assertThat(converter.toRows(NAME, column(null, record), 2)).isNull();
+        assertThat(converter.toRows(NAME, new RecordHeaders(), column(record, record), 2))
+                .isNotNull();
+        assertThat(converter.toRows(NAME, new RecordHeaders(), column(record, null), 2))
+                .isNull();
+        assertThat(converter.toRows(NAME, new RecordHeaders(), column(null, record), 2))
+                .isNull();
     }
 
     @Test

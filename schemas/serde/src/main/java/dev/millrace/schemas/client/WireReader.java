@@ -69,10 +69,14 @@ public final class WireReader<T> {
         return use.reader().read(record, headerTag != null ? 0 : use.tag().length);
     }
 
-    /** Returns the reader for a record without headers, if the last record has had the same. It never asks the registry. */
-    public @Nullable PayloadReader<T> lastReaderFor(String topic, byte[] record) {
+    /** Returns the reader for a record that begins with its schema's id, if the last record has had the same. It never asks the registry. */
+    public @Nullable PayloadReader<T> lastReaderFor(String topic, Headers headers, byte[] record) {
         Use<T> use = last;
-        return use != null && use.matches(topic, record, null) ? use.reader() : null;
+        return use != null
+                        && headers.lastHeader(header) == null
+                        && use.matches(topic, record, SchemaName.origin(headers))
+                ? use.reader()
+                : null;
     }
 
     private Use<T> lookUp(String topic, @Nullable Headers headers, byte[] tagged, boolean inHeader) {

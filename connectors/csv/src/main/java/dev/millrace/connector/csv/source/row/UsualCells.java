@@ -9,11 +9,7 @@ import dev.millrace.rows.value.TimeFormat;
 import dev.millrace.rows.value.UsualText;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoField;
-import java.time.temporal.Temporal;
 import java.util.Date;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 public record UsualCells(ValueType kind, char point, int scale, ZoneOffset offset) {
 
     static final UsualCells NONE = new UsualCells(ValueType.STRING, '.', 0, ZoneOffset.UTC);
-
-    private static final int NANOS_PER_MS = 1_000_000;
 
     /** Returns the reader for the arguments of {@link FieldType#of}, and that type's schema. */
     static UsualCells of(String type, Schema schema, @Nullable TimeFormat time, NumberSymbols symbols) {
@@ -48,8 +42,12 @@ public record UsualCells(ValueType kind, char point, int scale, ZoneOffset offse
                 : number(bytes, start, end);
     }
 
-    /** Returns a whole number, or the digits of a decimal; {@link UsualText#NONE} for any other cell or type. */
+    /** Returns a whole number, the digits of a decimal, or the milliseconds of a timestamp; {@link UsualText#NONE} for any other cell or type. */
     long asLong(byte[] bytes, int start, int end) {
+        if (kind == ValueType.TIMESTAMP) {
+            long micros = UsualText.micros(bytes, start, end, offset);
+            return micros == UsualText.NONE || micros % 1000 != 0 ? UsualText.NONE : micros / 1000;
+        }
         return kind == ValueType.INT64 || kind == ValueType.INT32 || kind == ValueType.DECIMAL
                 ? UsualText.digits(bytes, start, end, point, scale)
                 : UsualText.NONE;
@@ -77,18 +75,12 @@ public record UsualCells(ValueType kind, char point, int scale, ZoneOffset offse
     }
 
     private @Nullable Date time(byte[] bytes, int start, int end) {
-        Temporal time = UsualText.time(bytes, start, end);
         if (kind == ValueType.DATE) {
-            return time instanceof LocalDate day ? new Date(day.toEpochDay() * Dates.DAY_MS) : null;
+            return UsualText.time(bytes, start, end) instanceof LocalDate day
+                    ? new Date(day.toEpochDay() * Dates.DAY_MS)
+                    : null;
         }
-        if (time instanceof LocalDateTime local) {
-            return moment(local, offset);
-        }
-        return time instanceof OffsetDateTime zoned ? moment(zoned.toLocalDateTime(), zoned.getOffset()) : null;
-    }
-
-    private static @Nullable Date moment(LocalDateTime local, ZoneOffset offset) {
-        int nanos = local.get(ChronoField.NANO_OF_SECOND);
-        return nanos % NANOS_PER_MS == 0 ? new Date(local.toEpochSecond(offset) * 1000 + nanos / NANOS_PER_MS) : null;
+        long ms = asLong(bytes, start, end);
+        return ms == UsualText.NONE ? null : new Date(ms);
     }
 }
