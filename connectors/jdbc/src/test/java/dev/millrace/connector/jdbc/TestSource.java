@@ -7,6 +7,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.MirrorOffsetReader;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import dev.millrace.testing.Patience;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,8 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
 
     Duration retried = Duration.ZERO;
 
+    boolean prefersBatches;
+    int batchedRows;
     private TableSourceTask task;
 
     /** Takes settings as NAME=VALUE. */
@@ -65,6 +68,9 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
 
         task = new JdbcSourceTask();
         task.initialize(this);
+        if (prefersBatches) {
+            task.preferBatches();
+        }
         if (cluster != null && Mirror.isEnabled(settings)) {
             task.initializeMirror(cluster, retried);
         }
@@ -76,7 +82,7 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
         try {
             List<SourceRecord> records = cluster == null
                     ? Objects.requireNonNullElse(task.poll(), List.of())
-                    : task.read().stream().flatMap(TestSource::records).toList();
+                    : task.read().stream().flatMap(this::records).toList();
             records.forEach(record -> offsets.put(record.sourcePartition(), record.sourceOffset()));
             return records.stream()
                     .filter(record -> !isClaim(record.sourcePartition()))
@@ -99,9 +105,10 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
     }
 
     /** An event without rows becomes the value of a record without a topic, so that a test sees all in one list. */
-    private static Stream<SourceRecord> records(SourceEvent event) {
+    private Stream<SourceRecord> records(SourceEvent event) {
         var offset = new SourceEvent.Offset(Map.of(), Map.of());
         if (event instanceof SourceEvent.Rows rows) {
+            batchedRows += rows.records() instanceof ColumnarSourceRecords batch ? batch.size() : 0;
             return rows.records().stream();
         } else if (event instanceof SourceEvent.Changes changes) {
             return changes.records().stream();

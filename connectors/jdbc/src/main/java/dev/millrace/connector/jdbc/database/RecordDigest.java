@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.database;
 
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Date;
@@ -20,6 +21,14 @@ public record RecordDigest(long count, long hash) {
 
     public static RecordDigest of(@Nullable Object value) {
         return new RecordDigest(1, hash(value));
+    }
+
+    public static RecordDigest ofAll(SchemaAndRows values) {
+        long sum = 0;
+        for (int row = 0; row < values.rows().size(); row++) {
+            sum += hash(values.value(row));
+        }
+        return new RecordDigest(values.rows().size(), sum);
     }
 
     /** Returns the hash that a list of the first texts has. */

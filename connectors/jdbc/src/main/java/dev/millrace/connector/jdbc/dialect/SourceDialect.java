@@ -224,4 +224,9 @@ public interface SourceDialect {
     default List<String> releaseLog(ConnectionConfig config, String mirror, String cluster, Map<String, ?> position) {
         return List.of();
     }
+
+    /** Returns whether {@code getBytes} gives the UTF-8 of a result's texts and numbers, and whether its values may be read twice. */
+    default boolean hasTextBytes(ResultSetMetaData result) throws SQLException {
+        return false;
+    }
 }

@@ -68,6 +68,11 @@ public interface SqlTypes {
         return row.wasNull() ? null : value;
     }
 
+    /** Returns whether {@link #driverValue} keeps numbers, booleans, bytes, dates, timestamps and text without NUL as they are, in columns of their kind. */
+    default boolean keepsPlainValues() {
+        return false;
+    }
+
     private static @Nullable Object decimal(@Nullable String text) {
         return text == null ? null : LooseValues.decimal(text);
     }

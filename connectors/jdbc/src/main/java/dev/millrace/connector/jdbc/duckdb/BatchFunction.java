@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.duckdb;
 
+import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
+import dev.millrace.connector.jdbc.sink.row.FittedColumn;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import java.math.BigDecimal;
@@ -62,8 +64,7 @@ final class BatchFunction implements DuckDBTableFunction<Object, Object, Object>
 
     /** Infinity is text, and so are the values by which a repair deletes. */
     private DuckDBLogicalType type(ColumnType type, int column) throws SQLException {
-        boolean isText = rows.get(0).action() == SinkRow.Action.DELETE
-                || (type.isDated() && rows.stream().anyMatch(row -> row.values()[column] instanceof String));
+        boolean isText = rows.get(0).action() == SinkRow.Action.DELETE || (type.isDated() && hasText(column));
         String declared = isText || type.name().endsWith("]") ? "" : type.name().replace(' ', '_');
         return switch (declared.split("\\(", 2)[0]) {
             case "DECIMAL" -> DuckDBLogicalType.decimal(type.size(), type.scale());
@@ -72,6 +73,13 @@ final class BatchFunction implements DuckDBTableFunction<Object, Object, Object>
                 DuckDBLogicalType.of(DuckDBColumnType.valueOf(declared));
             default -> DuckDBLogicalType.of(DuckDBColumnType.VARCHAR);
         };
+    }
+
+    private boolean hasText(int column) {
+        boolean isPrimitive = rows instanceof ColumnarRows all
+                && all.blocks().stream()
+                        .allMatch(block -> block.columns().get(column) instanceof FittedColumn.Primitive);
+        return !isPrimitive && rows.stream().anyMatch(row -> row.values()[column] instanceof String);
     }
 
     @Override

@@ -184,6 +184,11 @@ final class DuckDbTypes implements SqlTypes {
         };
     }
 
+    @Override
+    public boolean keepsPlainValues() {
+        return true;
+    }
+
     /** Refuses the values that DuckDB's casts would round or guess without an error. */
     @Override
     public Object driverValue(ColumnType column, Object value) throws ValueException {

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.duckdb;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
+import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -29,6 +30,9 @@ final class DuckDbWriter implements BulkWriter.Keyless {
     /** Whether all upserts so far had new keys. An insert checks them in the index, while a merge may read all keys of the table. */
     private boolean isFilling = true;
 
+    /** Whether an insert has failed. As objects, rows lose their repeated keys, and may still be inserted. */
+    private boolean mayRepeatKeys;
+
     DuckDbWriter(Dialect dialect) {
         this.dialect = dialect;
     }
@@ -50,6 +54,12 @@ final class DuckDbWriter implements BulkWriter.Keyless {
         return action != SinkRow.Action.UPDATE;
     }
 
+    /** The table function reads each row once, so no row has to stay in memory. */
+    @Override
+    public boolean writeColumns(Connection connection, ColumnarRows rows) throws SQLException {
+        return !(isFilling && mayRepeatKeys) && write(connection, rows);
+    }
+
     /** DuckDB runs ON CONFLICT as a MERGE, which would take any one of a key's rows. */
     private void upsert(Connection connection, String insert, List<SinkRow> rows) throws SQLException {
         Target target = rows.get(0).target();
@@ -61,7 +71,8 @@ final class DuckDbWriter implements BulkWriter.Keyless {
         try {
             function.execute(connection, inserts ? insert : insert + merge, rows);
         } catch (SQLException e) {
-            isFilling = false; // There are no savepoints, so the whole transaction runs again, as after a conflict.
+            isFilling &= rows instanceof ColumnarRows;
+            mayRepeatKeys = true; // There are no savepoints, so the whole transaction runs again, as after a conflict.
             throw inserts && dialect.kindOf(e).isOfRecord() ? new SQLException("the rows need a merge", "40001") : e;
         }
     }

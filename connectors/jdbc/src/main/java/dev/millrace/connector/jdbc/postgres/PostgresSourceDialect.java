@@ -17,6 +17,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.postgresql.PGResultSetMetaData;
 import org.postgresql.PGStatement;
 
 /** Reads PostgreSQL. */
@@ -182,5 +183,15 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
     @Override
     public List<String> releaseLog(ConnectionConfig config, String mirror, String cluster, Map<String, ?> position) {
         return SlotRelease.run(config, new SlotOwner(mirror, cluster), position);
+    }
+
+    /** A URL can force binary results, and users may have replaced the driver. */
+    @Override
+    public boolean hasTextBytes(ResultSetMetaData result) throws SQLException {
+        boolean isText = result.getClass().getName().startsWith("org.postgresql.");
+        for (int column = 1; isText && column <= result.getColumnCount(); column++) {
+            isText = result.unwrap(PGResultSetMetaData.class).getFormat(column) == 0;
+        }
+        return isText;
     }
 }

@@ -147,6 +147,11 @@ public final class PostgresTypes implements SqlTypes {
         }
     }
 
+    @Override
+    public boolean keepsPlainValues() {
+        return true;
+    }
+
     /** The text of an array that does not begin at 1 has its bounds in front. */
     @Override
     public @Nullable Object readArray(ResultSet row, int column, ColumnType type) throws SQLException {

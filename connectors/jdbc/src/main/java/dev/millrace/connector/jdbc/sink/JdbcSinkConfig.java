@@ -185,8 +185,11 @@ public final class JdbcSinkConfig {
     }
 
     /** Returns the most rows that are gathered for a transaction. */
-    int gatheredRowsMax() {
-        return batchRows(WriteBehind.ROWS_MAX);
+    int gatheredRowsMax(boolean areColumnar) {
+        return batchRows(
+                areColumnar && dialect().types().keepsPlainValues()
+                        ? WriteBehind.COLUMNAR_ROWS_MAX
+                        : WriteBehind.ROWS_MAX);
     }
 
     private int batchRows(int usual) {

@@ -2,18 +2,17 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ColumnText;
+import dev.millrace.connector.jdbc.sink.row.RowBlock;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.table.ShadowTables;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the entries of one transaction for the {@link KeyLogs}. */
@@ -22,10 +21,10 @@ final class KeyChanges {
     private final Dialect dialect;
     private final Progress progress;
     private final ShadowTables shadows;
-    private final Map<KeyLogs.Origin, List<SinkRow>> rows = new HashMap<>();
+    private final Map<KeyLogs.Origin, LongStream.Builder> logs = new HashMap<>();
 
     // Most rows have the origin of the one before.
-    private List<SinkRow> lastRows = new ArrayList<>();
+    private LongStream.Builder lastLog = LongStream.builder();
     private @Nullable TopicPartition lastPartition;
     private @Nullable Target lastTarget;
 
@@ -35,12 +34,39 @@ final class KeyChanges {
         this.shadows = shadows;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    void add(List<SinkWriter.Item> items) {
+        for (SinkWriter.Item item : items) {
+            if (item.row() != null) {
+                add(item.record(), item.row());
+            }
+        }
+    }
+
     void add(SinkRecord record, SinkRow row) {
-        Target target = row.target();
-        if (target.keys() == 0) {
+        if (row.target().keys() > 0) {
+            logOf(record, row.target())
+                    .add(hash(row.target(), row.values())
+                            | (row.action() == SinkRow.Action.DELETE ? KeySet.DELETED : 0));
+        }
+    }
+
+    /** @param record any of the block's */
+    void add(SinkRecord record, RowBlock rows) {
+        @Nullable Object[] key = new Object[rows.target().keys()];
+        if (key.length == 0) {
             return;
         }
+        LongStream.Builder log = logOf(record, rows.target());
+        for (int row = 0; row < rows.size(); row++) {
+            for (int i = 0; i < key.length; i++) {
+                key[i] = rows.columns().get(i).get(row);
+            }
+            log.add(hash(rows.target(), key));
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    private LongStream.Builder logOf(SinkRecord record, Target target) {
         if (target != lastTarget || lastPartition == null || !Progress.isIn(lastPartition, record)) {
             TopicPartition partition = Progress.partition(record);
             var origin = new KeyLogs.Origin(
@@ -49,28 +75,28 @@ final class KeyChanges {
                     Objects.requireNonNullElse(progress.topicId(partition), ""),
                     shadows.destination(target.table()).parts(),
                     target.identity());
-            lastRows = rows.computeIfAbsent(origin, absent -> new ArrayList<>());
+            lastLog = logs.computeIfAbsent(origin, absent -> LongStream.builder());
             lastPartition = partition;
             lastTarget = target;
         }
-        lastRows.add(row);
+        return lastLog;
     }
 
-    void store(Handle handle, KeyLogs logs) throws SQLException {
+    /** Returns the entries of each log. Call it once. */
+    Map<KeyLogs.Origin, long[]> entries() {
         Map<KeyLogs.Origin, long[]> changes = new HashMap<>();
-        rows.forEach((origin, written) ->
-                changes.put(origin, written.stream().mapToLong(this::change).toArray()));
-        logs.append(handle, changes);
+        logs.forEach((origin, log) -> changes.put(origin, log.build().toArray()));
+        return changes;
     }
 
-    private long change(SinkRow row) {
-        @Nullable String[] texts = new String[row.target().keys()];
+    private long hash(Target target, @Nullable Object[] values) {
+        @Nullable String[] texts = new String[target.keys()];
         for (int i = 0; i < texts.length; i++) {
-            Object value = row.values()[i];
+            Object value = values[i];
             texts[i] = value == null
                     ? null
-                    : ColumnText.of(dialect, row.target().columns().get(i).type(), value);
+                    : ColumnText.of(dialect, target.columns().get(i).type(), value);
         }
-        return KeySet.hash(texts, texts.length) | (row.action() == SinkRow.Action.DELETE ? KeySet.DELETED : 0);
+        return KeySet.hash(texts, texts.length);
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +83,7 @@ final class NetChanges {
     }
 
     List<SinkRow> of(List<SinkRow> rows) {
-        if (mirrored.isEmpty() || SinkRow.areAlikeWithGrowingIds(rows)) {
+        if (mirrored.isEmpty()) {
             return rows;
         }
         Map<TableName, List<SinkRow>> byTable = new LinkedHashMap<>();
@@ -114,6 +115,12 @@ final class NetChanges {
         }
         net.addAll(lateDeletes);
         return net;
+    }
+
+    /** Returns the same reduction for rows of one table without deletes. Any thread may apply it. */
+    UnaryOperator<List<SinkRow>> ofWrites(TableName table) {
+        boolean isMirrored = mirrored.contains(table);
+        return rows -> isMirrored && replaceEachOther(rows) ? SinkRow.lastOfEachKey(rows) : rows;
     }
 
     /** Puts off the deletes of a parent, which could cascade to children that stay. Only an insert of the same key needs its delete first. */

@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sink.table.ShadowTables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
@@ -73,6 +74,14 @@ final class Partitions {
         private Map<TopicPartition, RecordDigest> keylessDigests(List<List<SinkRecord>> batches) {
             Map<TopicPartition, RecordDigest> digests = new HashMap<>();
             for (List<SinkRecord> batch : digestsRecords ? batches : List.<List<SinkRecord>>of()) {
+                if (batch instanceof ColumnarSinkRecords columns) {
+                    SinkRecord first = columns.get(0);
+                    if (!rules.isIdempotent(first)) {
+                        digests.merge(
+                                Progress.partition(first), RecordDigest.ofAll(columns.values()), RecordDigest::plus);
+                    }
+                    continue;
+                }
                 for (SinkRecord record : batch) {
                     if (!rules.isIdempotent(record) && !TableDescription.isAllOf(record)) {
                         digests.merge(Progress.partition(record), RecordDigest.of(record.value()), RecordDigest::plus);
@@ -98,9 +107,10 @@ final class Partitions {
             }
             var keys = new KeyChanges(dialect, progress, shadows);
             rows.accept(keys);
+            Map<KeyLogs.Origin, long[]> entries = keys.entries();
             return handle -> {
                 store(handle);
-                keys.store(handle, logs);
+                logs.append(handle, entries);
             };
         }
 
@@ -246,12 +256,13 @@ final class Partitions {
     }
 
     /**
-     * Accepts records that go on from stored offsets and from all earlier records, while nothing waits. Returns those that
-     * decide the next marks; null if it accepts none.
+     * Accepts records that go on from stored offsets and from all earlier records, while nothing waits. Returns false if it accepts none.
      */
-    @Nullable
-    List<SinkRecord> continueWith(List<SinkRecord> records) {
-        return waiting.isEmpty() ? progress.continueWith(records, offsets != null) : null;
+    boolean continueWith(List<SinkRecord> records) {
+        List<SinkRecord> deciding = records instanceof ColumnarSinkRecords
+                ? List.of(records.get(0), records.get(records.size() - 1))
+                : records;
+        return waiting.isEmpty() && progress.continueWith(deciding, offsets != null);
     }
 
     /** Returns whether none of these records' partitions has waiting rows or a stale mark, or is to be read again. */
@@ -280,9 +291,11 @@ final class Partitions {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
     }
 
-    /** Prepares to move the marks past batches that {@link #continueWith} has accepted, with the records that it has returned. */
-    Move movePast(List<List<SinkRecord>> batches, List<SinkRecord> ends) {
-        return offsets == null ? new Move(List.of(), List.of(), null) : new Move(ends, List.of(), batches);
+    /** Prepares to move the marks past a chunk, none of whose records was left waiting before. */
+    Move movePast(Chunk chunk) {
+        return offsets == null
+                ? new Move(List.of(), List.of(), null)
+                : new Move(chunk.ends(), List.of(), chunk.batches());
     }
 
     /** Notes in a transaction that waiting records are done. Any task of the connector may do that. */

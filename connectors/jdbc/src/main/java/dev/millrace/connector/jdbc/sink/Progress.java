@@ -252,26 +252,22 @@ final class Progress {
      * Accepts records that need none of the care of {@link #fresh}: their partitions are simply read on.
      *
      * @param needsMarks whether the database stores offsets
-     * @return the last record of each run from one partition; null if the records must pass through {@link #fresh}
+     * @return false if the records must pass through {@link #fresh}
      */
-    @Nullable
-    List<SinkRecord> continueWith(List<SinkRecord> records, boolean needsMarks) {
-        List<SinkRecord> ends = new ArrayList<>();
+    boolean continueWith(List<SinkRecord> records, boolean needsMarks) {
         TopicPartition partition = null;
         Position position = null;
         for (SinkRecord record : records) {
             if (partition == null || position == null || !isIn(partition, record)) {
                 partition = partition(record);
                 position = position(partition);
-                ends.add(record);
             }
             if (!position.continuesAt(record.originalKafkaOffset(), needsMarks)) {
-                return null;
+                return false;
             }
             position.accepted = record.originalKafkaOffset() + 1;
-            ends.set(ends.size() - 1, record);
         }
-        return ends;
+        return true;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
+import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.row.ValueStatements;
@@ -71,12 +72,26 @@ final class RowStatements {
      * @param plain the tables that get no bulk statements
      */
     void execute(ValueStatements statements, List<SinkRow> changes, Set<TableName> plain) throws SQLException {
-        List<SinkRow> rows = isNetted ? changes : declaredKeys.mergeUpdates(statements, changes);
+
         LongTransaction open = database.longTransaction();
         if (open == null || !open.equals(continued)) {
             bulk.onTransaction();
         }
         continued = open;
+        if (!(changes instanceof ColumnarRows columns)) {
+            sendInOrder(statements, changes, plain);
+        } else if (!sendColumns(statements, columns, plain)) {
+            int partRows = Math.max(batchSize, WriteBehind.ROWS_MAX);
+            for (int from = 0; from < columns.size(); from += partRows) {
+                sendInOrder(
+                        statements, columns.toObjects(from, from + Math.min(partRows, columns.size() - from)), plain);
+            }
+        }
+    }
+
+    private void sendInOrder(ValueStatements statements, List<SinkRow> changes, Set<TableName> plain)
+            throws SQLException {
+        List<SinkRow> rows = isNetted ? changes : declaredKeys.mergeUpdates(statements, changes);
         int start = 0;
         for (int end = 1; end <= rows.size(); end++) {
             if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {
@@ -88,6 +103,18 @@ final class RowStatements {
                 start = end;
             }
         }
+    }
+
+    private boolean sendColumns(ValueStatements statements, ColumnarRows rows, Set<TableName> plain)
+            throws SQLException {
+        SinkRow first = rows.get(0);
+        current = new Sent(first.target().table(), true);
+        boolean isSent = !plain.contains(first.target().table())
+                && !first.isSearched()
+                && bulk.writeColumns(statements.connection(), rows);
+        current = null;
+        database.onRows();
+        return isSent;
     }
 
     /** Sets whether superseded rows are left out. A delete may then miss its row, and an insert find one, without any fault. */

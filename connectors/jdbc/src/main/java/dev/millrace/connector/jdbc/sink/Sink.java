@@ -7,13 +7,14 @@ import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TableWriter;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Text;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -110,13 +111,17 @@ public final class Sink implements TableWriter {
                 TableSinkContext.of(context).requestWholeTransactions());
         this.partitions = new Partitions(config, stored, waiting, tables);
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
-        this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
+        this.behind = new WriteBehind(writer, partitions, host, config);
         this.steps = new StepWriter(writer.parts(), config, host);
         this.reports = stored == null
                 ? null
                 : new TableReports(
                         database, config, stored, TableSinkContext.of(context).figures(), clockMs);
         this.checkedMs = clockMs.getAsLong();
+        if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) { // No statement takes a part of a block.
+
+            TableSinkContext.of(context).preferBatches();
+        }
     }
 
     static DescribedTables describedTables(JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {
@@ -208,7 +213,9 @@ public final class Sink implements TableWriter {
      */
     @Override
     public void write(Collection<SinkRecord> records) {
-        List<SinkRecord> batch = new ArrayList<>(records);
+        List<SinkRecord> batch = records instanceof ColumnarSinkRecords columns && !Mirror.isKeyless(columns.get(0))
+                ? columns
+                : records.stream().map(KeylessRows::withoutKey).toList();
         if (batch.isEmpty() || !database.sharesFile()) {
             writeBatch(batch);
             return;
@@ -225,7 +232,7 @@ public final class Sink implements TableWriter {
     private void writeBatch(List<SinkRecord> batch) {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
-        batch.replaceAll(KeylessRows::withoutKey);
+
         described.completion().onRecords(batch.size());
         SinkStep step = TableSinkContext.of(context).step();
         if (step == null) {

@@ -199,7 +199,7 @@ public final class SinkSettings {
                     3000,
                     ConfigDef.Range.atLeast(1),
                     ConfigDef.Importance.MEDIUM,
-                    "The largest number of rows sent to the database at once.")
+                    "The largest number of rows sent to the database at once. Unless it is set, loads into PostgreSQL and DuckDB send more.")
             .define(
                     MAX_RETRIES,
                     ConfigDef.Type.INT,

@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.RekeyedTables;
+import dev.millrace.connector.jdbc.sink.row.RowBlock;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
@@ -15,6 +16,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -23,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -145,19 +146,23 @@ final class SinkWriter {
         badRecords.endBatch();
     }
 
-    /** Returns the rows of records; null if one fails, which {@link #write} then handles. */
+    /** Returns records with their rows; null if one fails, which {@link #write} then handles. */
     @Nullable
-    List<SinkRow> rowsOf(List<SinkRecord> records) {
-        List<SinkRow> made = new ArrayList<>(records.size());
+    Chunk chunkOf(List<SinkRecord> records) {
+        List<Item> made = new ArrayList<>();
         rows.expect(records);
         try {
             for (SinkRecord record : records) {
                 if (replacement.absorbs(record, false) || rekeyed.absorbs(record) || rows.deletesNothing(record)) {
                     return null;
                 }
-                made.add(make(record, false));
+                made.add(new Item(record, make(record, false)));
+                Chunk block = made.size() == 1 ? blockOf(records, record) : null;
+                if (block != null) {
+                    return block;
+                }
             }
-            return made;
+            return Chunk.of(made);
         } catch (RowException | AlterationException | ConnectException | JdbiException e) {
             return null;
         } finally {
@@ -166,18 +171,31 @@ final class SinkWriter {
     }
 
     /**
-     * Starts the transaction that writes rows and moves the marks past the batches. The supplier waits for it and tells whether
+     * Converts columnar records all at once. Returns null if that is not possible.
+     *
+     * @param first the first record, which has made a row, and so has prepared the table for all
+     */
+    @Nullable
+    Chunk blockOf(List<SinkRecord> records, SinkRecord first) {
+        if (!(records instanceof ColumnarSinkRecords columns)) {
+            return null;
+        }
+        try {
+            RowBlock block = rows.makeAll(columns, first);
+            return block == null ? null : Chunk.of(columns, block);
+        } catch (RowException reportedWithItsRecord) {
+            return null;
+        }
+    }
+
+    /**
+     * Starts the transaction that writes rows and moves the marks past their records. The supplier waits for it and tells whether
      * it was committed, or throws for an outage.
      */
-    BooleanSupplier start(List<List<SinkRecord>> batches, List<SinkRecord> ends, List<SinkRow> changes) {
-        Partitions.Move move = partitions.movePast(batches, ends);
-        BooleanSupplier transaction = transactions.start(
-                move.storeWith(keys -> {
-                    Iterator<SinkRow> row = changes.iterator();
-                    batches.forEach(batch -> batch.forEach(record -> keys.add(record, row.next())));
-                }),
-                net.of(changes),
-                database::startTransaction);
+    BooleanSupplier start(Chunk chunk) {
+        Partitions.Move move = partitions.movePast(chunk);
+        BooleanSupplier transaction =
+                transactions.start(move.storeWith(chunk::addKeysTo), chunk.rows(net), database::startTransaction);
         return () -> {
             boolean committed = transaction.getAsBoolean();
             if (committed) {
@@ -475,13 +493,7 @@ final class SinkWriter {
     }
 
     static HandleConsumer<SQLException> store(Partitions.Move move, List<Item> items) {
-        return move.storeWith(keys -> {
-            for (Item item : items) {
-                if (item.row() != null) {
-                    keys.add(item.record(), item.row());
-                }
-            }
-        });
+        return move.storeWith(keys -> keys.add(items));
     }
 
     @Nullable

@@ -5,9 +5,9 @@ import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.rows.contract.SinkStep;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.end.Trait;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -59,15 +59,13 @@ final class StepWriter {
     private final Replacement replacement;
     private final JdbcSinkConfig config;
     private final Sink.Host host;
-    private final int rowsMax;
 
     private @Nullable SinkStep step;
     private @Nullable OrderedStep ordered;
     private @Nullable LongTransaction transaction;
     private long pingMs;
     private @Nullable Long parentsDueMs;
-    private List<Item> chunk = new ArrayList<>();
-    private long chunkBytes;
+    private Chunk chunk = new Chunk();
 
     /** Waits for the chunk that the database works on. */
     private Runnable running = () -> {};
@@ -77,7 +75,6 @@ final class StepWriter {
         this.replacement = parts.writer.replacement();
         this.config = config;
         this.host = host;
-        this.rowsMax = config.gatheredRowsMax();
     }
 
     boolean isOpen() {
@@ -139,28 +136,43 @@ final class StepWriter {
         if (ordered == null && transaction == null && chunk.isEmpty()) {
             beforeFirstRows(current, batch);
         }
-        List<Item> items = ordered != null
-                ? ordered.itemsOf(batch)
-                : parts.writer.itemsOf(fresh(batch), (record, error) -> {
-                    throw new GivenUpException("a record makes no row", false);
-                });
-        long bytes = 0;
-        for (Item item : items) {
-            bytes += item.row() == null ? SinkRow.RECORD_BYTES : item.row().heapBytes();
+        Chunk added = ordered != null ? Chunk.of(ordered.itemsOf(batch)) : chunkOf(batch);
+        if (chunk.isColumnar() && !chunk.staysColumnarWith(added) && chunk.size() >= config.gatheredRowsMax(false)) {
+            send(takeChunk(), false);
         }
-        chunk.addAll(items);
-        chunkBytes += bytes;
-        boolean isFull = WriteBehind.HELD_BYTES.addAndGet(bytes) >= host.heldBytesMax()
+        chunk.add(added);
+        boolean isFull = WriteBehind.HELD_BYTES.addAndGet(added.heapBytes()) >= host.heldBytesMax()
                 || (ordered == null
-                        && (chunk.size() >= rowsMax
-                                || chunkBytes >= host.heldBytesMax() / WriteBehind.TRANSACTIONS_PER_MEMORY));
+                        && (chunk.size() >= config.gatheredRowsMax(chunk.isColumnar())
+                                || chunk.heapBytes() >= host.heldBytesMax() / WriteBehind.TRANSACTIONS_PER_MEMORY));
         boolean isLast = current.isLastBatch();
-        if ((isFull || isLast) && (ordered == null ? send(takeChunk(), isLast) : ordered.write(takeChunk()))) {
+        if ((isFull || isLast)
+                && (ordered == null
+                        ? send(takeChunk(), isLast)
+                        : ordered.write(takeChunk().items()))) {
             commit();
             return true;
         }
         keepAlive();
         return false;
+    }
+
+    private Chunk chunkOf(List<SinkRecord> batch) {
+        if (batch instanceof ColumnarSinkRecords && !replacement.isActive() && parts.partitions.continueWith(batch)) {
+            SinkRecord first = batch.get(0);
+            boolean hasRow = itemsOf(List.of(first)).get(0).row() != null;
+            Chunk block = hasRow ? parts.writer.blockOf(batch, first) : null;
+            if (block != null) {
+                return block;
+            }
+        }
+        return Chunk.of(itemsOf(fresh(batch)));
+    }
+
+    private List<Item> itemsOf(List<SinkRecord> records) {
+        return parts.writer.itemsOf(records, (record, error) -> {
+            throw new GivenUpException("a record makes no row", false);
+        });
     }
 
     /** The tables of a first load are created within its transaction where that works, so that no reader finds them empty. */
@@ -193,35 +205,23 @@ final class StepWriter {
         return fresh;
     }
 
-    private List<Item> takeChunk() {
-        List<Item> taken = chunk;
-        chunk = new ArrayList<>();
-        WriteBehind.HELD_BYTES.addAndGet(-chunkBytes);
-        chunkBytes = 0;
+    private Chunk takeChunk() {
+        Chunk taken = chunk;
+        chunk = new Chunk();
+        WriteBehind.HELD_BYTES.addAndGet(-taken.heapBytes());
         return taken;
     }
 
     /** Sends a chunk of the first attempt, and returns whether it was the last. */
-    private boolean send(List<Item> items, boolean isLast) {
-        List<SinkRecord> records = new ArrayList<>(items.size());
-        List<SinkRow> made = new ArrayList<>(items.size());
-        boolean hasDeletes = false;
-        for (Item item : items) { // One pass, since a chunk does not fit into the processor's cache.
-            SinkRow row = item.row();
-            records.add(item.record());
-            if (row != null) {
-                made.add(row);
-                hasDeletes |= row.action() == SinkRow.Action.DELETE;
-            }
-        }
-        List<SinkRow> rows = parts.net.of(made);
-        if (hasDeletes
+    private boolean send(Chunk items, boolean isLast) {
+        List<SinkRow> rows = items.rows(parts.net);
+        if (items.hasDeletes()
                 && (isLast ? parts.net.cascadesBeforeWrite(rows) : rows.stream().anyMatch(this::mayDeleteTooEarly))) {
             throw new GivenUpException("a delete must wait for later rows", false);
         }
         running.run();
-        Partitions.Move move = parts.partitions.move(records, List.of());
-        HandleConsumer<SQLException> offsets = SinkWriter.store(move, items);
+        Partitions.Move move = parts.partitions.movePast(items);
+        HandleConsumer<SQLException> offsets = move.storeWith(items::addKeysTo);
         BooleanSupplier isTaken = isLast && transaction == null && !replacement.isActive()
                 ? () -> items.isEmpty()
                         || parts.transactions.write(offsets, rows, parts.net.hasDeferrableKeys()) == null

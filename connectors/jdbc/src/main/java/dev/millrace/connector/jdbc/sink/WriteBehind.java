@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,6 +25,9 @@ final class WriteBehind implements AutoCloseable {
     /** Larger transactions save the database little, and each collection of the young generation copies their rows. */
     static final int ROWS_MAX = 6_000;
 
+    /** Rows in columns are few objects, so more of them can share the cost of a transaction. */
+    static final int COLUMNAR_ROWS_MAX = 16_000;
+
     /** Two batches of this size in a row are load. */
     static final int LOAD_RECORDS = 250;
 
@@ -41,7 +43,7 @@ final class WriteBehind implements AutoCloseable {
     private final SinkWriter writer;
     private final Partitions partitions;
     private final Sink.Host host;
-    private final int rowsMax;
+    private final JdbcSinkConfig config;
 
     /** The batches that are not committed: those of the running transaction, and then the gathered ones. */
     private final List<List<SinkRecord>> batches = new ArrayList<>();
@@ -50,23 +52,18 @@ final class WriteBehind implements AutoCloseable {
     private int runningBatches;
     private long runningBytes;
 
-    private List<SinkRow> gathered = new ArrayList<>();
-
-    /** The last records of the gathered batches, for each partition. The marks move past these. */
-    private final List<SinkRecord> gatheredEnds = new ArrayList<>();
-
-    private long gatheredBytes;
+    private Chunk gathered = new Chunk();
     private long gatheredSinceMs;
 
     private boolean failed;
     private @Nullable JdbiException outage;
     private int lastSize;
 
-    WriteBehind(SinkWriter writer, Partitions partitions, Sink.Host host, int rowsMax) {
+    WriteBehind(SinkWriter writer, Partitions partitions, Sink.Host host, JdbcSinkConfig config) {
         this.writer = writer;
         this.partitions = partitions;
         this.host = host;
-        this.rowsMax = rowsMax;
+        this.config = config;
     }
 
     /** Takes a batch under load. After false, the caller calls {@link #finish} and writes the batch. */
@@ -74,20 +71,18 @@ final class WriteBehind implements AutoCloseable {
         // A small batch between large ones is the rest of a fetch.
         int size = batches.isEmpty() ? Math.min(lastSize, records.size()) : Math.max(lastSize, records.size());
         lastSize = records.size();
-        List<SinkRecord> ends =
-                failed || records.isEmpty() || size < LOAD_RECORDS ? null : partitions.continueWith(records);
-        if (ends == null) {
+        if (failed || records.isEmpty() || size < LOAD_RECORDS || !partitions.continueWith(records)) {
             return false;
         }
-        List<SinkRow> rows = writer.rowsOf(records);
-        if (rows != null && gathered.size() + rows.size() > rowsMax) {
+        Chunk rows = writer.chunkOf(records);
+        if (rows != null && gathered.size() + rows.size() > config.gatheredRowsMax(gathered.staysColumnarWith(rows))) {
             startGathered();
         }
         if (rows == null || failed) {
             return false;
         }
         gather(records, rows);
-        gatheredEnds.addAll(ends);
+
         if (isDue()) {
             startGathered();
         }
@@ -97,23 +92,18 @@ final class WriteBehind implements AutoCloseable {
         return true;
     }
 
-    private void gather(List<SinkRecord> records, List<SinkRow> rows) {
+    private void gather(List<SinkRecord> records, Chunk rows) {
         if (gathered.isEmpty()) {
             gatheredSinceMs = host.clockMs().getAsLong();
         }
-        long bytes = 0;
-        for (SinkRow row : rows) {
-            bytes += row.heapBytes();
-        }
         batches.add(records);
-        gathered.addAll(rows);
-        gatheredBytes += bytes;
-        HELD_BYTES.addAndGet(bytes);
+        gathered.add(rows);
+        HELD_BYTES.addAndGet(rows.heapBytes());
     }
 
     private boolean isDue() {
-        return gathered.size() >= rowsMax
-                || gatheredBytes >= host.heldBytesMax() / TRANSACTIONS_PER_MEMORY
+        return gathered.size() >= config.gatheredRowsMax(gathered.isColumnar())
+                || gathered.heapBytes() >= host.heldBytesMax() / TRANSACTIONS_PER_MEMORY
                 || HELD_BYTES.get() >= host.heldBytesMax()
                 || host.clockMs().getAsLong() - gatheredSinceMs >= GATHER_MS_MAX;
     }
@@ -124,12 +114,10 @@ final class WriteBehind implements AutoCloseable {
         }
         awaitRunning();
         if (!failed) {
-            running = writer.start(batches, gatheredEnds, gathered);
+            running = writer.start(gathered);
             runningBatches = batches.size();
-            runningBytes = gatheredBytes;
-            gathered = new ArrayList<>(gathered.size());
-            gatheredEnds.clear();
-            gatheredBytes = 0;
+            runningBytes = gathered.heapBytes();
+            gathered = new Chunk();
         }
     }
 
@@ -156,10 +144,8 @@ final class WriteBehind implements AutoCloseable {
     }
 
     private void dropGathered() {
-        HELD_BYTES.addAndGet(-gatheredBytes);
-        gatheredBytes = 0;
-        gathered.clear();
-        gatheredEnds.clear();
+        HELD_BYTES.addAndGet(-gathered.heapBytes());
+        gathered = new Chunk();
     }
 
     /** Tries to commit all batches. A failure is left to {@link #finish}. */

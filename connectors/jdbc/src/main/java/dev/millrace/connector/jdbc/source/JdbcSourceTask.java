@@ -44,7 +44,7 @@ public final class JdbcSourceTask extends TableSourceTask {
 
     @Override
     public void start(Map<String, String> settings) {
-        SourceConfig config = new SourceConfig(settings, mirrorCluster());
+        SourceConfig config = new SourceConfig(settings, mirrorCluster(), prefersBatches());
         if (config.isMirror
                 && !config.workerCompares
                 && !"required".equalsIgnoreCase(settings.get("exactly.once.support"))) {

@@ -4,10 +4,10 @@ import dev.millrace.connector.jdbc.source.scan.Cursor;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.ScannedRow;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,6 @@ final class RecordBatches implements Cursor.Output {
     private final int batchRows;
     private final @Nullable SentRows sent;
     private final Consumer<List<SourceRecord>> batches;
-    private boolean hasOffsetsWithinBatches = true;
 
     /** @param sent null unless offsets count the rows, which have no key */
     RecordBatches(
@@ -40,12 +39,6 @@ final class RecordBatches implements Cursor.Output {
         this.sent = sent;
         this.batchRows = batchRows;
         this.batches = batches;
-    }
-
-    /** Moves the offset only at the end of each batch. That is enough for a reader that stores whole batches. */
-    RecordBatches withOneOffsetPerBatch() {
-        hasOffsetsWithinBatches = false;
-        return this;
     }
 
     @Override
@@ -69,22 +62,25 @@ final class RecordBatches implements Cursor.Output {
     }
 
     private void send(List<ScannedRow> rows, Map<String, Object> first, Map<String, Object> last) {
-        Map<String, Object> offset = first;
-        List<SourceRecord> batch = new ArrayList<>();
+        // For each row, the last one up to it that moves the offset, or -1.
+        int[] movedAt = new int[rows.size()];
+        IntFunction<Map<String, ?>> offsetAfter = row -> movedAt[row] < 0
+                ? first
+                : row + 1 == rows.size()
+                        ? last
+                        : offsets.write(Position.after(rows.get(movedAt[row]).key()));
+        int start = 0;
         for (int i = 0; i < rows.size(); i++) {
-            ScannedRow row = rows.get(i);
             boolean isLast = i + 1 == rows.size();
-            boolean isFull = batch.size() + 1 >= batchRows;
-            boolean movesOffset = isLast
-                    || ((isFull || hasOffsetsWithinBatches)
-                            && !rows.get(i + 1).key().equals(row.key()));
-            if (movesOffset) {
-                offset = isLast ? last : offsets.write(Position.after(row.key()));
-            }
-            batch.add(records.ofRow(partition, offset, row.value()));
+            boolean isFull = i + 1 - start >= batchRows;
+            boolean movesOffset =
+                    isLast || !rows.get(i + 1).key().equals(rows.get(i).key());
+            movedAt[i] = movesOffset ? i : i == 0 ? -1 : movedAt[i - 1];
             if (isLast || (movesOffset && isFull)) {
-                batches.accept(batch);
-                batch = new ArrayList<>();
+                int before = start;
+                batches.accept(
+                        records.ofRows(partition, row -> offsetAfter.apply(before + row), rows.subList(start, i + 1)));
+                start = i + 1;
             }
         }
     }

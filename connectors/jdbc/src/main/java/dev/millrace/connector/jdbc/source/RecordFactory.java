@@ -1,11 +1,18 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.batch.BatchSchema;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
@@ -75,6 +82,31 @@ final class RecordFactory {
             record.headers().add(new TableDescription(declared.get(), key).header());
         }
         return record;
+    }
+
+    /** @param offsets returns the offset after a row; the worker's thread may call it */
+    List<SourceRecord> ofRows(
+            Map<String, String> partition, IntFunction<Map<String, ?>> offsets, List<ScannedRow> rows) {
+        SourceRecord first = ofRow(partition, offsets.apply(0), rows.get(0).value());
+        SchemaAndRows batch = ScannedRow.batchOf(rows);
+        if (batch != null && first.headers().lastWithName(TableDescription.HEADER) == null) {
+            count += rows.size() - 1;
+            return new ColumnarSourceRecords(
+                    first, hasKeys() ? keysOf(batch, first.keySchema()) : null, batch, offsets);
+        }
+        List<SourceRecord> singles = new ArrayList<>(List.of(first));
+        for (int row = 1; row < rows.size(); row++) {
+            singles.add(ofRow(partition, offsets.apply(row), rows.get(row).value()));
+        }
+        return singles;
+    }
+
+    private SchemaAndRows keysOf(SchemaAndRows batch, Schema keySchema) {
+        Schema fields = batch.schema().schema();
+        return new SchemaAndRows(
+                Objects.requireNonNull(BatchSchema.of(keySchema)),
+                batch.rows()
+                        .select(key.stream().mapToInt(name -> fields.field(name).index())));
     }
 
     /** @param deleted has the key's columns */

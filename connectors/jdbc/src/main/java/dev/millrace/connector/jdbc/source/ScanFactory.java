@@ -172,7 +172,8 @@ final class ScanFactory {
         boolean resumesWithoutKey =
                 config.mode == SourceConfig.Mode.AUTO && plan.key().isEmpty();
         SortedRows rows = new KeysetRows(
-                relations, queries, source.reader(), heap, config.waitsForTransactions(), !resumesWithoutKey);
+                        relations, queries, source.reader(), heap, config.waitsForTransactions(), !resumesWithoutKey)
+                .withBatches(config.prefersBatches);
         SentRows sent = resumesWithoutKey && !records.hasKeys() ? new SentRows(OffsetFormat.sentRows(offset)) : null;
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         boolean isFollowed = config.mode == SourceConfig.Mode.AUTO && planner.following() != Following.NOT_AT_ALL;

@@ -68,6 +68,9 @@ public final class SourceConfig extends AbstractConfig {
 
     final @Nullable String cluster;
 
+    /** Whether the worker takes rows as columns. */
+    final boolean prefersBatches;
+
     /**
      * Checks the settings.
      *
@@ -79,7 +82,12 @@ public final class SourceConfig extends AbstractConfig {
 
     /** @param cluster that of a worker that compares the rows; else null */
     public SourceConfig(Map<String, String> settings, @Nullable String cluster) {
+        this(settings, cluster, false);
+    }
+
+    SourceConfig(Map<String, String> settings, @Nullable String cluster, boolean prefersBatches) {
         super(SourceSettings.DEFINITION, settings, false);
+        this.prefersBatches = prefersBatches;
         isMirror = Mirror.isEnabled(settings);
         workerCompares = cluster != null;
         this.cluster = cluster;

@@ -98,10 +98,10 @@ final class TableLoader implements AutoCloseable {
             session.database().onRows();
         });
         var cursor = new Cursor(
-                new KeysetRows(open, queries, records.reader(), heap, false, false),
+                new KeysetRows(open, queries, records.reader(), heap, false, false).withBatches(config.prefersBatches),
                 offsets.read(load.progress()),
                 batchRows,
-                output.withOneOffsetPerBatch());
+                output);
         for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
             scan.step();
         }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.temporal.ChronoField.MICRO_OF_SECOND;
 import static java.time.temporal.ChronoField.NANO_OF_SECOND;
 
+import dev.millrace.connector.jdbc.sink.row.FittedColumn;
+import dev.millrace.rows.contract.batch.ColumnVector;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -92,6 +94,27 @@ enum BinaryType {
         };
     }
 
+    /** The column may have got another type since its values were fitted. */
+    boolean takes(FittedColumn.Primitive values, int rows) {
+        ColumnVector vector = values.vector();
+        return switch (values.kind()) {
+            case BOOLEAN -> this == BOOLEAN;
+            case WHOLE_NUMBER ->
+                this == BIGINT
+                        || (this == INTEGER && vector.isWithin(rows, Integer.MIN_VALUE, Integer.MAX_VALUE))
+                        || (this == SMALLINT && vector.isWithin(rows, Short.MIN_VALUE, Short.MAX_VALUE));
+            case FLOAT32 -> this == REAL;
+            case FLOAT64 -> this == DOUBLE;
+            case DECIMAL -> this == NUMERIC && vector.scale() >= 0 && vector.scale() <= DIGITS_MAX;
+            case TEXT, PADDED_TEXT -> this == TEXT;
+            case BYTES -> this == BYTEA;
+            case DATE -> this == DATE;
+            case TIMESTAMP -> this == TIMESTAMP;
+            case TIMESTAMP_WITH_ZONE -> this == TIMESTAMP_WITH_ZONE;
+            default -> false;
+        };
+    }
+
     private static boolean isWhole(Object value) {
         return value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte;
     }
@@ -132,6 +155,25 @@ enum BinaryType {
             case TIMESTAMP -> moment(out, (LocalDateTime) value, ZoneOffset.UTC);
             case TIMESTAMP_WITH_ZONE ->
                 moment(out, ((OffsetDateTime) value).toLocalDateTime(), ((OffsetDateTime) value).getOffset());
+        }
+    }
+
+    /** Does the same for a value of a vector, which is not null. */
+    void write(ColumnVector vector, int row, CopyStream out) throws SQLException {
+        long value = vector.getLong(row);
+        switch (this) {
+            case BOOLEAN -> field(out, 1).put((byte) value);
+            case SMALLINT -> field(out, Short.BYTES).putShort((short) value);
+            case INTEGER, REAL -> field(out, Integer.BYTES).putInt((int) value);
+            case BIGINT, DOUBLE -> field(out, Long.BYTES).putLong(value);
+            case NUMERIC -> bytes(out, BinaryNumeric.of(BigDecimal.valueOf(value, vector.scale())));
+            case DATE -> field(out, Integer.BYTES).putInt((int) (value - EPOCH_DAY));
+            case TIMESTAMP, TIMESTAMP_WITH_ZONE -> field(out, Long.BYTES).putLong(value - EPOCH_SECOND * 1_000_000);
+            case TEXT, BYTEA -> {
+                out.reserve(Integer.BYTES).putInt(vector.length(row));
+                out.write(vector.bytes(), vector.start(row), vector.start(row) + vector.length(row));
+            }
+            case JSONB, UUID -> throw new IllegalArgumentException(this + " takes no vector");
         }
     }
 

@@ -4,6 +4,8 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.postgres.PostgresTypes;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
+import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
+import dev.millrace.connector.jdbc.sink.row.RowBlock;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.row.ValueStatements;
@@ -30,10 +32,17 @@ public final class BulkStatements implements BulkWriter {
     /** Fewer rows don't pay for the further round trips. */
     private static final int ROWS_MIN = 100;
 
+    private interface Copy {
+        void run() throws SQLException;
+    }
+
     private final Dialect dialect;
 
     /** Whether a table was empty at its first upserts, and has got only new keys since. */
     private final Map<TableName, Boolean> filling = new HashMap<>();
+
+    /** The tables whose blocks may have a key twice. As objects, their rows lose such repeats, and may still be copied. */
+    private final Set<TableName> repeating = new HashSet<>();
 
     /** By definition, since a transaction may alter a table that it has created. */
     private final Map<Catalog.Table, BulkTable> tables = new HashMap<>();
@@ -83,35 +92,53 @@ public final class BulkStatements implements BulkWriter {
                         "DELETE FROM " + name + " WHERE " + columns + " IN (" + select(table, target) + ")",
                         rows);
             default -> {
-                String insert = "INSERT INTO " + dialect.upsertTarget(target.table()) + " " + columns
-                        + " OVERRIDING SYSTEM VALUE " + select(table, target);
-                String onConflict = dialect.onConflict(target.keyColumns(), target.otherColumns());
-                if (table.takesCopy(target)
-                        && filling.getOrDefault(target.table(), false)
-                        && copiesNew(connection, table, rows)) {
-                    if (probed.add(target)) {
-                        // Fails unless the key is unique, which COPY does not ask.
-                        sendArrays(statements, insert + " LIMIT 0" + onConflict, rows.subList(0, 1));
-                    }
-                } else {
+                if (!table.takesCopy(target)
+                        || !copiesNew(connection, table, rows.get(0), () -> copy(connection, table, rows))) {
                     filling.put(
                             target.table(),
                             !filling.containsKey(target.table())
                                     && !statements.meetsRow("SELECT 1 FROM " + name + " LIMIT 1", List.of()));
-                    sendArrays(statements, insert + onConflict, rows);
+                    sendArrays(statements, upsert(table, target, ""), rows);
                 }
             }
         }
         return true;
     }
 
-    /** COPY takes the server less than half the time of an upsert. Returns false, without any change, if a row meets another. */
-    private boolean copiesNew(Connection connection, BulkTable table, List<SinkRow> rows) throws SQLException {
+    @Override
+    public boolean writeColumns(Connection connection, ColumnarRows rows) throws SQLException {
+        List<RowBlock> blocks = rows.blocks();
+        SinkRow first = rows.get(0);
+        Target target = first.target();
+        if (rows.size() < ROWS_MIN || first.action() == SinkRow.Action.UPDATE || !hasDriver(connection)) {
+            return false;
+        }
+        BulkTable table = table(connection, target.definition());
+        if (!table.takesCopy(target) || !BinaryBlocks.fit(table.binaryTypes(target), blocks)) {
+            return false;
+        }
+        Copy copy = () -> BinaryBlocks.send(connection, into(target), table.binaryTypes(target), blocks);
+        if (first.action() == SinkRow.Action.UPSERT) {
+            boolean isCopied = !repeating.contains(target.table()) && copiesNew(connection, table, first, copy);
+            if (!isCopied && filling.getOrDefault(target.table(), false)) {
+                repeating.add(target.table());
+            }
+            return isCopied;
+        }
+        copy.run();
+        return true;
+    }
+
+    /** COPY takes the server less than half the time of an upsert. Returns false, without any change, if rows are likely to meet others, or do. */
+    private boolean copiesNew(Connection connection, BulkTable table, SinkRow first, Copy copy) throws SQLException {
+        Target target = first.target();
+        if (!filling.getOrDefault(target.table(), false)) {
+            return false;
+        }
         Savepoint before = connection.setSavepoint();
         try {
-            copy(connection, table, rows);
+            copy.run();
             connection.releaseSavepoint(before);
-            return true;
         } catch (SQLException e) {
             if (!dialect.kindOf(e).isOfRecord()) {
                 throw e;
@@ -119,12 +146,26 @@ public final class BulkStatements implements BulkWriter {
             connection.rollback(before);
             return false;
         }
+        if (probed.add(target)) {
+            // Fails unless the key is unique, which COPY does not ask.
+            sendArrays(new ValueStatements(connection, dialect), upsert(table, target, " LIMIT 0"), List.of(first));
+        }
+        return true;
+    }
+
+    private String upsert(BulkTable table, Target target, String limit) {
+        return "INSERT INTO " + dialect.upsertTarget(target.table()) + " (" + dialect.list(target.names())
+                + ") OVERRIDING SYSTEM VALUE " + select(table, target) + limit
+                + dialect.onConflict(target.keyColumns(), target.otherColumns());
+    }
+
+    private String into(Target target) {
+        return dialect.quote(target.table()) + " (" + dialect.list(target.names()) + ")";
     }
 
     private void copy(Connection connection, BulkTable table, List<SinkRow> rows) throws SQLException {
         Target target = rows.get(0).target();
-        String into = dialect.quote(target.table()) + " (" + dialect.list(target.names()) + ")";
-        CopyFormats.send(connection, into, table.binaryTypes(target), rows);
+        CopyFormats.send(connection, into(target), table.binaryTypes(target), rows);
     }
 
     private BulkTable table(Connection connection, Catalog.Table definition) throws SQLException {

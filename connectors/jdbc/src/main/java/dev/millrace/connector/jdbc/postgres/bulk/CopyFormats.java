@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class CopyFormats {
 
     /** The signature, no flags and no extension. */
-    private static final byte[] HEADER = "PGCOPY\n\377\r\n\0\0\0\0\0\0\0\0\0".getBytes(ISO_8859_1);
+    static final byte[] HEADER = "PGCOPY\n\377\r\n\0\0\0\0\0\0\0\0\0".getBytes(ISO_8859_1);
 
     private static final int NULL = -1;
-    private static final short TRAILER = -1;
+    static final short TRAILER = -1;
 
     private CopyFormats() {}
 
@@ -57,12 +57,15 @@ final class CopyFormats {
     private static void binaryRow(BinaryType[] types, @Nullable Object[] values, CopyStream out) throws SQLException {
         out.reserve(Short.BYTES).putShort((short) types.length);
         for (int i = 0; i < types.length; i++) {
-            Object value = values[i];
-            if (value == null) {
-                out.reserve(Integer.BYTES).putInt(NULL);
-            } else {
-                types[i].write(value, out);
-            }
+            binaryValue(types[i], values[i], out);
+        }
+    }
+
+    static void binaryValue(BinaryType type, @Nullable Object value, CopyStream out) throws SQLException {
+        if (value == null) {
+            out.reserve(Integer.BYTES).putInt(NULL);
+        } else {
+            type.write(value, out);
         }
     }
 

@@ -17,6 +17,7 @@ import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.value.Numbers;
@@ -52,7 +53,7 @@ public final class RowMaker {
      * @param fittings one for each input, and then one for each copy
      * @param behind the columns that must follow the type of their field
      */
-    private record Mapping(
+    record Mapping(
             Target target,
             List<Input> inputs,
             ColumnValues.Fitting[] fittings,
@@ -78,6 +79,7 @@ public final class RowMaker {
     private final Shapes shapes;
     private final RowIds ids;
     private final ColumnValues columnValues;
+    private final BlockMaker blocks;
     private final ShapeCache<Mapping> mappings;
     private final Set<List<Object>> warnings = new HashSet<>();
 
@@ -94,6 +96,8 @@ public final class RowMaker {
         this.shapes = new Shapes(rules, tables);
         this.ids = new RowIds(rules, tables, shapes);
         this.columnValues = new ColumnValues(types, rules);
+        this.blocks =
+                new BlockMaker(columnValues, types.keepsPlainValues() ? new PlainVectors(rules) : null, this::check);
         this.mappings = new ShapeCache<>(rules, shapes, this::firstMapping);
     }
 
@@ -164,6 +168,22 @@ public final class RowMaker {
         }
         return new SinkRow(
                 record.value() == null ? SinkRow.Action.DELETE : rules.actionOf(record), target, values, null);
+    }
+
+    /**
+     * Converts many records. Returns null if they have to be converted one by one, which also finds a bad one.
+     *
+     * @param first the first of them, which has made a row
+     */
+    public @Nullable RowBlock makeAll(ColumnarSinkRecords records, SinkRecord first) throws RowException {
+        return Mirror.hasRowId(first) ? null : blocks.make(records, rules.actionOf(first), mappings.of(first));
+    }
+
+    private void check(Mapping mapping, int index, Object given, @Nullable Object fitted) throws ValueException {
+        Loss loss = lossOf(mapping.inputs().get(index), given, fitted);
+        if (loss != null) {
+            accept(loss, mapping.target(), index);
+        }
     }
 
     /** Creates a missing table, or the missing columns of an empty one, from the {@link TableDescription} in a record, if it has one. */

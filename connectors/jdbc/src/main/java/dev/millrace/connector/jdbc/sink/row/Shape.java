@@ -6,6 +6,9 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import dev.millrace.rows.contract.batch.SchemaAndRows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,26 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
     interface Source {
         @Nullable
         Object value(SinkRecord record) throws ValueException;
+
+        /** Returns the values of many records; null if they have to be read from each. */
+        default @Nullable ColumnVector vector(ColumnarSinkRecords records) {
+            return null;
+        }
+    }
+
+    /** A source whose values are a column of the keys or of the values in a batch. */
+    record BatchSource(Source single, boolean isOfKey, int index) implements Source {
+
+        @Override
+        public @Nullable Object value(SinkRecord record) throws ValueException {
+            return single.value(record);
+        }
+
+        @Override
+        public @Nullable ColumnVector vector(ColumnarSinkRecords records) {
+            SchemaAndRows part = isOfKey ? records.keys() : records.values();
+            return part == null ? null : part.rows().column(index);
+        }
     }
 
     /**

@@ -167,7 +167,7 @@ final class Shapes {
             throw RowException.of("the record has no key, which {pk.mode=record_key} needs");
         }
         if (key instanceof Struct struct && Fields.areIn(key)) {
-            Map<String, Input> all = fieldsOf(struct.schema(), SinkRecord::key);
+            Map<String, Input> all = fieldsOf(struct.schema(), true);
             return chosen(all, names.isEmpty() ? List.copyOf(all.keySet()) : names, "key");
         }
         if (key instanceof Map<?, ?> map) {
@@ -190,7 +190,7 @@ final class Shapes {
             throws RowException {
         SchemaAndValue first = part.read(record);
         Source source = part.path().isEmpty()
-                ? SinkRecord::key
+                ? new Shape.BatchSource(SinkRecord::key, true, 0)
                 : each -> part.read(each).value();
         Input own = single(name, table, first.schema(), first.value(), source);
         // A job may have read a number as a key of text.
@@ -236,7 +236,7 @@ final class Shapes {
     private Map<String, Input> value(SinkRecord record, TableName table) throws RowException {
         Object value = record.value();
         if (value instanceof Struct struct && Fields.areIn(value)) {
-            return fieldsOf(struct.schema(), SinkRecord::value);
+            return fieldsOf(struct.schema(), false);
         }
         if (value instanceof Map<?, ?> map) {
             return entriesOf(map, table);
@@ -251,13 +251,16 @@ final class Shapes {
         return Map.of(name, single(name, table, record.valueSchema(), value, SinkRecord::value));
     }
 
-    private Map<String, Input> fieldsOf(Schema schema, Function<SinkRecord, Object> part) throws RowException {
+    private Map<String, Input> fieldsOf(Schema schema, boolean isKey) throws RowException {
+        Function<SinkRecord, Object> part = isKey ? SinkRecord::key : SinkRecord::value;
         Map<String, Input> inputs = new LinkedHashMap<>();
         for (Field field : schema.fields()) {
             Source source = fields.defaults()
                     ? record -> withDefault(record, (Struct) part.apply(record), field)
                     : record -> ((Struct) part.apply(record)).getWithoutDefault(field.name());
-            inputs.put(field.name(), typed(field.name(), typeOf(field, schema), source));
+            inputs.put(
+                    field.name(),
+                    typed(field.name(), typeOf(field, schema), new Shape.BatchSource(source, isKey, field.index())));
         }
         return inputs;
     }

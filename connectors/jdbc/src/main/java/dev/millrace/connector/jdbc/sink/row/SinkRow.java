@@ -100,36 +100,13 @@ public record SinkRow(
 
     /** Returns the last row of each key, in the place of the key's first. The rows have the same key columns. */
     public static List<SinkRow> lastOfEachKey(List<SinkRow> rows) {
-        if (areAlikeWithGrowingIds(rows)) {
-            return rows;
-        }
+
         int keys = rows.get(0).target().keys();
         Map<@Nullable Object, SinkRow> last = new LinkedHashMap<>(2 * rows.size());
         for (SinkRow row : rows) {
             last.put(keys == 1 ? row.values()[0] : Arrays.asList(row.values()).subList(0, keys), row);
         }
         return last.size() == rows.size() ? rows : List.copyOf(last.values());
-    }
-
-    /** Returns whether the rows share a statement, and their keys begin with ascending whole numbers, as in most loads. No key is repeated then. */
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
-    public static boolean areAlikeWithGrowingIds(List<SinkRow> rows) {
-        if (rows.isEmpty() || rows.get(0).target.keys() == 0) {
-            return false;
-        }
-        SinkRow first = rows.get(0);
-        long before = Long.MIN_VALUE;
-        for (SinkRow row : rows) {
-            if (row.target != first.target || row.action != first.action) {
-                return false;
-            }
-            Object id = row.values()[0];
-            if (!(id instanceof Long || id instanceof Integer) || ((Number) id).longValue() <= before) {
-                return false;
-            }
-            before = ((Number) id).longValue();
-        }
-        return true;
     }
 
     /** Returns whether the row has a key whose values Java compares by their contents. */

@@ -28,6 +28,7 @@ public final class KeysetRows implements SortedRows {
     private final HeapShare heap;
     private final boolean waitsForTransactions;
     private boolean owesWarning;
+    private boolean fillsBatches;
 
     /** Padding doubles the database's work for a row, so pages do without it until a row needs it. */
     private boolean needsPadding;
@@ -46,6 +47,12 @@ public final class KeysetRows implements SortedRows {
         this.reader = reader;
         this.heap = heap;
         this.waitsForTransactions = waitsForTransactions;
+    }
+
+    /** Sets whether the rows of a page are in a batch where they can be. */
+    public KeysetRows withBatches(boolean wanted) {
+        fillsBatches = wanted;
+        return this;
     }
 
     @Override
@@ -67,7 +74,7 @@ public final class KeysetRows implements SortedRows {
     private Page page(Connection connection, Selection selection, Range range, int limit) throws SQLException {
         return session.execute(
                 connection, queries.page(selection, range, limit), selection.fetchRows(), result -> new PageReader(
-                                result, selection, queries, reader)
+                                result, selection, queries, reader, fillsBatches)
                         .read(heap.pageBytes(), (key, bytes) -> false));
     }
 
@@ -112,7 +119,7 @@ public final class KeysetRows implements SortedRows {
             makeRoom(key, bytes);
             return true;
         };
-        PageReader rows = new PageReader(result, selection, queries, reader);
+        PageReader rows = new PageReader(result, selection, queries, reader, fillsBatches);
         while (true) {
             Page page = rows.read(heap.pageBytes(), gate);
             if (!page.hasMore()) {

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.dialect.Transfer;
+import dev.millrace.connector.jdbc.source.row.BatchReader;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Page;
@@ -32,13 +33,16 @@ final class PageReader {
     private final Selection selection;
     private final KeysetQueries queries;
     private final RowReader reader;
+    private final boolean fillsBatches;
     private final int lastColumn;
     private final int fieldCount;
 
     /** The state of the row on which the result stands, from {@link Selection#next}. */
     private long wideBytes;
 
-    PageReader(ResultSet result, Selection selection, KeysetQueries queries, RowReader reader) throws SQLException {
+    PageReader(ResultSet result, Selection selection, KeysetQueries queries, RowReader reader, boolean fillsBatches)
+            throws SQLException {
+        this.fillsBatches = fillsBatches;
         this.result = result;
         this.selection = selection;
         this.queries = queries;
@@ -52,9 +56,12 @@ final class PageReader {
     Page read(long pageBytes, Gate gate) throws SQLException {
         List<ScannedRow> rows = new ArrayList<>();
         long bytes = 0;
-        while (wideBytes >= 0 && bytes < pageBytes) {
+        BatchReader batch = null;
+        while (wideBytes >= 0
+                && bytes + (batch == null ? 0 : batch.batch().rows().bytes()) < pageBytes) {
             if (rows.isEmpty()) {
                 begin();
+                batch = fillsBatches ? reader.batchReader(result, queries.dialect()) : null;
             }
             Key key = queries.readKey(result, fieldCount);
             if (wideBytes > 0) {
@@ -64,12 +71,25 @@ final class PageReader {
                 }
                 selection.enterWideRow(result, lastColumn);
             }
-            Struct value = reader.read(result);
-            rows.add(new ScannedRow(key, value));
-            bytes += bytes(key) + bytes(value);
+            ScannedRow row = readRow(key, wideBytes > 0 ? null : batch);
+            rows.add(row);
+            bytes += bytes(key) + (row.single() == null ? 0 : bytes(row.single()));
+            if (batch != null
+                    && row.single() != null) { // Such rows come together, and this one may have changed the schema.
+                bytes += batch.batch().rows().bytes();
+                batch = null;
+            }
             wideBytes = selection.next(result, lastColumn);
         }
         return new Page(rows, wideBytes >= 0);
+    }
+
+    private ScannedRow readRow(Key key, @Nullable BatchReader batch) throws SQLException {
+        if (batch != null && batch.addCurrent()) {
+            return ScannedRow.lastOf(key, batch.batch());
+        }
+        Struct value = reader.read(result);
+        return batch != null && batch.add(value) ? ScannedRow.lastOf(key, batch.batch()) : new ScannedRow(key, value);
     }
 
     /** SQLite takes the type of a column without one from the current row. A copy of stored values needs no such guess. */

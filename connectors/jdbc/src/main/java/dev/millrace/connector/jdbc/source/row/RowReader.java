@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Matrix;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.SpecialDate;
@@ -9,6 +10,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.batch.BatchSchema;
 import dev.millrace.rows.contract.batch.FieldSetter;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
@@ -132,6 +134,20 @@ public final class RowReader {
     private boolean mayBecomeNull(ResultColumn column) {
         boolean turnsZeroIntoNull = hasZeroDates && column.type().isDated() && !mapping.keepsTimes();
         return (relaxes || turnsZeroIntoNull || nulled.contains(column.name())) && !keyColumns.contains(column.name());
+    }
+
+    /** Returns a reader for the next rows of the result that has begun; null if no batch holds their fields. */
+    public @Nullable BatchReader batchReader(ResultSet result, SourceDialect dialect) throws SQLException {
+        BatchSchema schema = BatchSchema.of(declared.schema());
+        return schema == null
+                ? null
+                : new BatchReader(
+                        result,
+                        dialect,
+                        declared.slots().stream().map(Slot::column).toList(),
+                        declared.types(),
+                        schema,
+                        mapping.granularity().keepsLocalTimes());
     }
 
     /** Reads the current row. */

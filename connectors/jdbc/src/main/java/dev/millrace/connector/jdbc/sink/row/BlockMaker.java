@@ -1,0 +1,113 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts a batch of records to rows, column by column. It reports no bad value. Task's thread only. */
+final class BlockMaker {
+
+    /** Warns of the loss in the last conversion, or refuses it. */
+    interface LossCheck {
+        void check(RowMaker.Mapping mapping, int index, Object given, @Nullable Object fitted) throws ValueException;
+    }
+
+    // Estimates of the heap: the copies of a value's bytes, and the object that each may yet become.
+    private static final int COPIES = 4;
+    private static final int VALUE_BYTES = 32;
+
+    private final ColumnValues values;
+    private final @Nullable PlainVectors vectors;
+    private final LossCheck losses;
+
+    /** @param vectors null if each value has to become an object */
+    BlockMaker(ColumnValues values, @Nullable PlainVectors vectors, LossCheck losses) {
+        this.values = values;
+        this.vectors = vectors;
+        this.losses = losses;
+    }
+
+    /** Returns null if the records have to be converted one by one. */
+    @Nullable
+    RowBlock make(ColumnarSinkRecords records, SinkRow.Action action, RowMaker.Mapping mapping) {
+        if (!mapping.behind().isEmpty()
+                || !mapping.copies().stream()
+                        .allMatch(copy -> areEqual(mapping.inputs().get(copy.index()), copy.field(), records))) {
+            return null;
+        }
+        List<FittedColumn> columns = new ArrayList<>();
+        try {
+            for (Shape.Input input : mapping.inputs()) {
+                ColumnVector given = vector(input, records);
+                boolean isKey = columns.size() < mapping.target().keys();
+                if (given == null
+                        || (isKey && given.hasNull(records.size()))
+                        || UnavailableValue.isIn(given, records.size())) {
+                    return null;
+                }
+                columns.add(fit(mapping, columns.size(), given, records.size()));
+            }
+        } catch (ValueException reportedWithItsRecord) {
+            return null;
+        }
+        long bytes = records.values().rows().bytes()
+                + (records.keys() == null ? 0 : records.keys().rows().bytes());
+        return new RowBlock(
+                action,
+                mapping.target(),
+                columns,
+                records.size(),
+                COPIES * bytes + (long) VALUE_BYTES * records.size() * columns.size());
+    }
+
+    /** A key such as a decimal of any scale is one value, but has several vectors. */
+    private static @Nullable ColumnVector vector(Shape.Input input, ColumnarSinkRecords records) {
+        return input.schema() != null && input.schema().type().isPrimitive()
+                ? input.source().vector(records)
+                : null;
+    }
+
+    private static boolean areEqual(Shape.Input key, Shape.Input field, ColumnarSinkRecords records) {
+        ColumnVector one = vector(key, records);
+        ColumnVector other = vector(field, records);
+        if (one == null
+                || other == null
+                || one.type() != other.type()
+                || one.scale() != other.scale()
+                || ConnectTypes.logicalType(key.schema()) != ConnectTypes.logicalType(field.schema())) {
+            return false;
+        }
+        for (int row = 0; row < records.size(); row++) {
+            if (!one.isEqual(row, other, row)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private FittedColumn fit(RowMaker.Mapping mapping, int index, ColumnVector given, int rows) throws ValueException {
+        ColumnValues.Fitting fitting = mapping.fittings()[index];
+        ColumnVector plain = vectors == null
+                ? null
+                : vectors.fit(fitting, given, rows, index < mapping.target().keys());
+        @Nullable Object[] fitted = new Object[rows];
+        for (int row = 0; row < rows; row++) {
+            Object value = given.get(row);
+            if (value != null) {
+                fitted[row] = values.fit(fitting, value);
+                losses.check(mapping, index, value, fitted[row]);
+                if (plain != null) {
+                    break; // All plain values have the loss of the first, such as text that becomes a number.
+                }
+            }
+        }
+        return plain == null
+                ? new FittedColumn.Boxed(fitted)
+                : new FittedColumn.Primitive(fitting.column().kind(), plain);
+    }
+}

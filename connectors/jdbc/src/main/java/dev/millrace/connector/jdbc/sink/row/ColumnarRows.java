@@ -1,0 +1,49 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.RandomAccess;
+import java.util.function.UnaryOperator;
+
+/** The rows of some blocks with one action and target. Each call of {@link #get} creates a row. Immutable. */
+public final class ColumnarRows extends AbstractList<SinkRow> implements RandomAccess {
+
+    private final List<RowBlock> blocks;
+    private final UnaryOperator<List<SinkRow>> reduction;
+
+    /** The index of each block's first row, and then the size. */
+    private final int[] starts;
+
+    /** @param reduction may leave out rows whose keys come again */
+    public ColumnarRows(List<RowBlock> blocks, UnaryOperator<List<SinkRow>> reduction) {
+        this.blocks = blocks;
+        this.reduction = reduction;
+        this.starts = new int[blocks.size() + 1];
+        for (int i = 0; i < blocks.size(); i++) {
+            starts[i + 1] = starts[i] + blocks.get(i).size();
+        }
+    }
+
+    public List<RowBlock> blocks() {
+        return blocks;
+    }
+
+    /** Returns the reduced rows of a range, for statements that read them several times. */
+    public List<SinkRow> toObjects(int from, int to) {
+        return reduction.apply(new ArrayList<>(subList(from, to)));
+    }
+
+    @Override
+    public SinkRow get(int index) {
+        int found = Arrays.binarySearch(starts, index);
+        int block = found >= 0 ? found : -found - 2;
+        return blocks.get(block).row(index - starts[block]);
+    }
+
+    @Override
+    public int size() {
+        return starts[blocks.size()];
+    }
+}

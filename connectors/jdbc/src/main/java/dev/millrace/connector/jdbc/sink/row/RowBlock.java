@@ -1,0 +1,26 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whole rows with one action and target, as columns. No key has a null.
+ *
+ * @param heapBytes an estimate for the rows and their records
+ */
+public record RowBlock(SinkRow.Action action, Target target, List<FittedColumn> columns, int size, long heapBytes) {
+
+    public SinkRow row(int index) {
+        @Nullable Object[] values = new Object[columns.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = columns.get(i).get(index);
+        }
+        return new SinkRow(action, target, values, null);
+    }
+
+    public void addRowsTo(List<SinkRow> rows) {
+        for (int index = 0; index < size; index++) {
+            rows.add(row(index));
+        }
+    }
+}
