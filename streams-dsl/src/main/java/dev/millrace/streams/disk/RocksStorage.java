@@ -64,6 +64,8 @@ final class RocksStorage implements TableStorage {
     /** Such a value is read twice, the second time from the cache. */
     private boolean hasLongValues;
 
+    private boolean lackedLastKey;
+
     private boolean scanned;
     private boolean keepsFewRuns;
 
@@ -106,12 +108,16 @@ final class RocksStorage implements TableStorage {
             if (key.length > BUFFERED_KEY_BYTES_MAX) {
                 return database.get(rowKey(key));
             }
-            // For an absent key, the get() of arrays throws and catches a C++ exception, which takes longer than the
-            // look-up.
+
             keyBuffer.clear().put(ROW_PREFIX).put(key).flip();
+            // For an absent key, get() throws and catches a C++ exception, which takes longer than the look-up.
+            if (lackedLastKey && !database.keyMayExist(notCaching, keyBuffer.duplicate())) {
+                return null;
+            }
             boolean caches = hasLongValues || ThreadLocalRandom.current().nextInt(LOOKUPS_PER_CACHING) == 0;
             int length = database.get(caches ? caching : notCaching, keyBuffer, valueBuffer.clear());
-            if (length == RocksDB.NOT_FOUND) {
+            lackedLastKey = length == RocksDB.NOT_FOUND;
+            if (lackedLastKey) {
                 return null;
             }
             if (length > BUFFERED_VALUE_BYTES_MAX) {

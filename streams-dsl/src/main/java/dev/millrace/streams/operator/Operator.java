@@ -1,6 +1,8 @@
 package dev.millrace.streams.operator;
 
+import dev.millrace.streams.record.RelationBatch;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,19 @@ public abstract class Operator {
     @SuppressWarnings("NullAway") // A stream receives a deletion as a null value.
     public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
         process(key, value, timestampMs);
+    }
+
+    /**
+     * Processes many added rows of a relation. Returns false, without any effect, if they have to come one by one. Only an operator whose work
+     * for a row is short and bounded may take a batch, since the task can't stop within one.
+     */
+    public boolean processBatch(RelationBatch batch) {
+        return false;
+    }
+
+    /** Returns whether the operator would drop all rows of a batch, because they are of another relation. */
+    protected boolean ignores(RelationBatch batch) {
+        return false;
     }
 
     /** Returns the receiver of a parent's records. An operator with two different inputs has one for each. */
@@ -111,6 +126,13 @@ public abstract class Operator {
         for (Operator child : children) {
             child.receive(key, value, timestampMs);
         }
+    }
+
+    /** Passes a batch to its only receiver. Of several receivers, one could refuse it after another has taken it. */
+    protected final boolean forwardBatch(RelationBatch batch) {
+        List<Operator> receivers =
+                Arrays.stream(children).filter(child -> !child.ignores(batch)).toList();
+        return receivers.size() == 1 && receivers.get(0).processBatch(batch);
     }
 
     protected final int childCount() {

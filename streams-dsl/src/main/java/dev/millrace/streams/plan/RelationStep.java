@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
+import dev.millrace.streams.record.RelationBatch;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serdes;
@@ -108,7 +110,19 @@ public sealed interface RelationStep extends Step {
     /** Adds some rows once. It ignores its parent, which only places it in a task. */
     record Values(State state, List<@Nullable Object[]> rows) implements Stateful {}
 
-    record Compute(RowMapper mapper) implements RelationStep {}
+    /** @param batchMapper does the mapper's work for a batch, and throws if any row is bad; null if there is none */
+    record Compute(RowMapper mapper, @Nullable UnaryOperator<RelationBatch> batchMapper) implements RelationStep {
+
+        public Compute(RowMapper mapper) {
+            this(mapper, null);
+        }
+    }
+
+    /** Makes records for a repartition topic, which several relations may share. Their key has some columns. */
+    record Send(int relation, int[] columns) implements RelationStep {}
+
+    /** Restores the changes of one relation behind that topic. */
+    record Receive(int relation) implements RelationStep {}
 
     /** Computes from rows that change, such as a count that is still 0. A row is bad only if it stays. */
     record ComputeTentative(State state, RowMapper mapper) implements Stateful {
@@ -169,7 +183,8 @@ public sealed interface RelationStep extends Step {
      *
      * @param calls all {@linkplain AggregateCall#isMergeable mergeable}
      */
-    record PartialAggregate(int[] groups, List<AggregateCall> calls, boolean retracts) implements RelationStep {
+    record PartialAggregate(int[] groups, List<AggregateCall> calls, boolean retracts, boolean takesBatches)
+            implements RelationStep {
 
         /** Returns the positions of the grouped columns in a result. */
         public List<Integer> resultGroups() {
@@ -184,6 +199,7 @@ public sealed interface RelationStep extends Step {
      * @param deadline in a grouped column; with it, each group has one final result
      * @param retracts whether the parent removes rows
      * @param merges whether the rows come from a {@link PartialAggregate}
+     * @param takesBatches whether rows are only added, their order does not matter, and each call counts, or sums or compares exact numbers
      */
     record Aggregate(
             State state,
@@ -191,6 +207,7 @@ public sealed interface RelationStep extends Step {
             List<AggregateCall> calls,
             boolean retracts,
             boolean merges,
+            boolean takesBatches,
             @Nullable Deadline deadline)
             implements Stateful {
         @Override

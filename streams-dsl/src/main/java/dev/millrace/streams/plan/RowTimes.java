@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.kstream.TimestampExtractor;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -9,6 +10,9 @@ public final class RowTimes {
 
     /** Leaves room to add the lengths of windows. */
     private static final long SECONDS_MAX = 1L << 50;
+
+    /** The time of rows in a query without event times. Its results don't depend on the order between its inputs. */
+    public static final TimestampExtractor WRITE_TIME = (record, reachedMs) -> Math.max(0, record.timestamp());
 
     private RowTimes() {}
 

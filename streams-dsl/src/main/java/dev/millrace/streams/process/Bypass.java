@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import dev.millrace.streams.plan.LocalRoute;
+import dev.millrace.streams.record.RelationBatch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,7 @@ final class Bypass {
         OPEN
     }
 
-    private record Input(StreamTask task, TopicPartition partition) {}
+    private record Input(StreamTask task, TopicPartition partition, InputQueue queue) {}
 
     private final LocalRoute route;
 
@@ -80,7 +81,7 @@ final class Bypass {
         for (StreamTask task : tasks) {
             for (TopicPartition partition : task.partitions()) {
                 if (isWanted.test(partition.topic())) {
-                    inputs.add(new Input(task, partition));
+                    inputs.add(new Input(task, partition, task.queue(partition)));
                 }
             }
         }
@@ -135,20 +136,27 @@ final class Bypass {
 
     /** Returns the partition that a producer would choose. The bypass must be open. */
     TopicPartition partitionOf(byte @Nullable [] key) {
+        if (readers.size() == 1) {
+            return readers.get(0).partition;
+        }
         int hash = key == null ? nextPartition++ : Utils.murmur2(key);
         return readers.get(Utils.toPositive(hash) % readers.size()).partition;
     }
 
     /** Has the reader of the record's partition process it at once. */
     void pass(LocalRecord record) {
-        Input reader = readers.get(record.partition());
-        reader.task.processNow(reader.partition, record);
+        readers.get(record.partition()).queue.processBypassed(record);
+    }
+
+    /** Returns false if the rows have to be passed one by one. */
+    boolean pass(RelationBatch batch) {
+        return isOpen() && readers.size() == 1 && readers.get(0).queue.processBypassed(batch);
     }
 
     void afterSteps(long nowMs) {
         if (isOpen()) {
             for (Input reader : readers) {
-                reader.task.graph().afterStep(nowMs);
+                reader.task.afterStep(nowMs);
             }
         }
     }

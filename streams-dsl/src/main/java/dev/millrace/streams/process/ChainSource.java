@@ -1,9 +1,14 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.TaskTime;
+import dev.millrace.streams.plan.RowTimes;
 import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.record.BatchColumn;
+import dev.millrace.streams.record.RelationBatch;
+import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +36,9 @@ final class ChainSource implements TaskGraph.Source {
         SerdeUse serde = source.serdes.key();
         byte[] bytes = record.key();
         try {
-            key = read(source.keyDeserializer, record, bytes);
+            key = record instanceof LocalRecord local && local.sharedKey != null
+                    ? local.sharedKey
+                    : read(source.keyDeserializer, record, bytes);
             serde = source.serdes.value();
             value = record instanceof LocalRecord local ? local.sharedValue() : null;
             if (value == null) {
@@ -90,5 +97,27 @@ final class ChainSource implements TaskGraph.Source {
         time.streamTime().observe(timestampMs);
         source.process(key, value, timestampMs);
         time.onStreamTime().runDue(time.streamTime().timeMs());
+    }
+
+    @Override
+    public @Nullable RelationBatch prepareAll(FetchedBlock run) {
+        List<BatchColumn> columns = source.timestampExtractor == RowTimes.WRITE_TIME
+                        && source.valueDeserializer instanceof RelationBatch.Reader reader
+                ? reader.readAll(run)
+                : null;
+        if (columns == null) {
+            return null;
+        }
+        long[] timestampsMs = new long[run.size()];
+        for (int row = 0; row < timestampsMs.length; row++) {
+            timestampsMs[row] = Math.max(0, run.timestamp(row));
+        }
+        return new RelationBatch(0, columns, timestampsMs);
+    }
+
+    @Override
+    public boolean processAll(RelationBatch batch) {
+        context.atBatch();
+        return context.time == null && source.processBatch(batch);
     }
 }

@@ -1,9 +1,11 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.process.progress.Watermarks;
+import dev.millrace.streams.record.RelationBatch;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -20,14 +22,26 @@ final class InputQueue {
 
     static final long NO_TIMESTAMP = -1;
 
+    /** Fewer records don't pay for a batch. */
+    private static final int RUN_RECORDS_MIN = 16;
+
+    /** After each refused batch, twice as many records go one by one, up to this number. */
+    private static final int SINGLES_MAX = 1 << 17;
+
     final TopicPartition partition;
     final InputRule rule;
     private final TaskGraph.Source source;
+    private final Counters counters;
     private final LongAdder taken;
     private final ArrayDeque<List<ConsumerRecord<byte[], byte[]>>> batches = new ArrayDeque<>();
     private List<ConsumerRecord<byte[], byte[]>> batch = List.of();
     private int next;
     private int waiting;
+    private int singlesLeft;
+    private int singlesAfterRefusal = RUN_RECORDS_MIN;
+
+    /** The records that have bypassed the topic, and that the counters lack. */
+    private long bypassed;
 
     /** The records from the limit on. They don't count as waiting. */
     private final ArrayDeque<List<ConsumerRecord<byte[], byte[]>>> heldBatches = new ArrayDeque<>();
@@ -58,8 +72,9 @@ final class InputQueue {
             TaskGraph.Source source,
             InputRule rule,
             @Nullable OffsetAndMetadata committed,
-            LongAdder taken) {
-        this.taken = taken;
+            Counters counters) {
+        this.counters = counters;
+        this.taken = counters.read.of(partition.topic());
         this.rule = rule;
         this.partition = partition;
         this.source = source;
@@ -202,6 +217,11 @@ final class InputQueue {
         }
         head = null;
         lastOffset = record.offset();
+        advanceTime();
+        source.process(record, headTimestampMs);
+    }
+
+    private void advanceTime() {
         if (headTimestampMs != previousMs) {
             // A jump counts once a second record with another time confirms it.
             partitionTimeMs =
@@ -209,21 +229,95 @@ final class InputQueue {
             previousMs = headTimestampMs;
             jumpMs = NO_TIMESTAMP;
         }
-        source.process(record, headTimestampMs);
+    }
+
+    /** Processes the records behind the last head as one batch, if the operators take that. Returns their number. */
+    int processRun(int recordsMax) {
+        if (singlesLeft > 0) {
+            singlesLeft--;
+            return 0;
+        }
+        if (!(batch instanceof FetchedBlock block) || Math.min(recordsMax, block.size() - next) < RUN_RECORDS_MIN) {
+            return 0;
+        }
+        FetchedBlock run = block.subList(next, next + Math.min(recordsMax, block.runEnd(next) - next));
+        RelationBatch rows = run.size() < RUN_RECORDS_MIN ? null : source.prepareAll(run);
+        if (rows == null || !process(rows)) {
+            singlesLeft = Math.max(run.size(), singlesAfterRefusal);
+            singlesAfterRefusal = Math.min(2 * singlesAfterRefusal, SINGLES_MAX);
+            return 0;
+        }
+        singlesAfterRefusal = Math.max(RUN_RECORDS_MIN, singlesAfterRefusal / 2);
+        lastOffset = run.offset(run.size() - 1);
+        skip(run.size());
+        return run.size();
+    }
+
+    private boolean process(RelationBatch rows) {
+        if (!source.processAll(rows)) {
+            return false;
+        }
+        for (long timestampMs : rows.timestampsMs()) {
+            headTimestampMs = timestampMs;
+            advanceTime();
+        }
+        return true;
+    }
+
+    /** Processes a record that has bypassed its topic, within the step of another task. Records that have come through the topic go first. */
+    void processBypassed(LocalRecord record) {
+        if (unprocessed() > 0) {
+            add(List.of(record));
+            counters.produced.increment();
+            counters.consumed.increment();
+            while (headTimestampMs() != NO_TIMESTAMP) {
+                processHead();
+                counters.processed.increment();
+            }
+            return;
+        }
+        bypassed++;
+        emptySinceMs = null;
+        headTimestampMs = source.prepare(record, partitionTimeMs);
+        if (headTimestampMs >= 0) {
+            lastOffset = record.offset();
+            advanceTime();
+            source.process(record, headTimestampMs);
+        }
+    }
+
+    /** Returns false if the rows have to come one by one. */
+    boolean processBypassed(RelationBatch rows) {
+        boolean isTaken = unprocessed() == 0 && process(rows);
+        bypassed += isTaken ? rows.size() : 0;
+        return isTaken;
+    }
+
+    void countBypassed() {
+        if (bypassed > 0) {
+            List.of(counters.produced, counters.consumed, counters.processed, taken)
+                    .forEach(count -> count.add(bypassed));
+            bypassed = 0;
+        }
     }
 
     private ConsumerRecord<byte[], byte[]> take() {
         if (batch.isEmpty()) {
             batch = batches.remove();
         }
-        waiting--;
-        taken.increment();
-        ConsumerRecord<byte[], byte[]> record = batch.get(next++);
+        ConsumerRecord<byte[], byte[]> record = batch.get(next);
+        skip(1);
+        return record;
+    }
+
+    private void skip(int records) {
+        waiting -= records;
+        taken.add(records);
+        next += records;
         if (next == batch.size()) {
             // Processed records must not stay reachable until the partition's next turn.
             batch = List.of();
             next = 0;
         }
-        return record;
     }
 }

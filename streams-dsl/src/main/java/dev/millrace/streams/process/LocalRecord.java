@@ -15,6 +15,10 @@ final class LocalRecord extends ConsumerRecord<byte[], byte[]> {
     /** The record from a topic that this one was made of, in one step or several. */
     final ConsumerRecord<byte[], byte[]> input;
 
+    /** The key as an object; null if the reader has to deserialize it. */
+    @Nullable
+    Object sharedKey;
+
     private @Nullable Object shared;
     private @Nullable Serializer<Object> serializer;
 

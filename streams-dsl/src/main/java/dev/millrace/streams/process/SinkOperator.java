@@ -5,6 +5,7 @@ import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.HeldOutput;
 import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.stored.WeightedRow;
 import dev.millrace.streams.record.topic.RecordSerde;
@@ -25,6 +26,9 @@ final class SinkOperator extends Operator {
     private final Serializer<Object> valueSerializer;
     private final boolean addsHeaders;
     private final @Nullable Bypass bypass;
+
+    /** The class of the last value that the reader could share. */
+    private @Nullable Class<?> sharedClass;
 
     @SuppressWarnings("unchecked")
     SinkOperator(
@@ -76,13 +80,26 @@ final class SinkOperator extends Operator {
         if (shared) {
             record.share(value, valueSerializer);
         }
+        if (serdes.key().serde() instanceof InferredSerde && (key instanceof Long || key instanceof String)) {
+            record.sharedKey = key;
+        }
         open.pass(record);
+    }
+
+    @Override
+    public boolean processBatch(RelationBatch batch) {
+        return bypass != null && bypass.pass(batch);
     }
 
     /** Returns whether a reader can't tell a value from its copy. The program's own serde may change it. */
     private boolean isReadAsItIs(@Nullable Object value) {
-        return value instanceof WeightedRow
-                || (serdes.value().serde() instanceof InferredSerde && value != null && FixedTypes.include(value));
+        if (value != null
+                && value.getClass() != sharedClass
+                && (value instanceof WeightedRow
+                        || (serdes.value().serde() instanceof InferredSerde && FixedTypes.include(value)))) {
+            sharedClass = value.getClass();
+        }
+        return value != null && value.getClass() == sharedClass;
     }
 
     /** The stored form has its own types, and the schema of the JSON that was read may be larger than the record. */

@@ -3,7 +3,9 @@ package dev.millrace.streams.process;
 import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.plan.RowTimes;
 import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.record.RelationBatch;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
 
@@ -32,6 +34,8 @@ final class SourceOperator extends Operator {
     long timestampOf(ConsumerRecord<byte[], byte[]> raw, Object key, Object value, long partitionTimeMs) {
         if (timestampExtractor == TimestampExtractor.RECORD_TIME) {
             return raw.timestamp();
+        } else if (timestampExtractor == RowTimes.WRITE_TIME) {
+            return Math.max(0, raw.timestamp());
         }
         var record = new ConsumerRecord<>(
                 raw.topic(),
@@ -51,5 +55,10 @@ final class SourceOperator extends Operator {
     @Override
     public void process(Object key, Object value, long timestampMs) {
         forward(key, value, timestampMs);
+    }
+
+    @Override
+    public boolean processBatch(RelationBatch batch) {
+        return forwardBatch(batch);
     }
 }

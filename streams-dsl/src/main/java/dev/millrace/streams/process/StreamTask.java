@@ -75,13 +75,7 @@ public final class StreamTask {
                 throw new IllegalArgumentException("Task " + id + " does not read " + partition);
             }
             byPartition.put(
-                    partition,
-                    new InputQueue(
-                            partition,
-                            source,
-                            graph.ruleOf(partition.topic()),
-                            offset,
-                            counters.read.of(partition.topic())));
+                    partition, new InputQueue(partition, source, graph.ruleOf(partition.topic()), offset, counters));
         });
         merge = new InputMerge(byPartition.values());
     }
@@ -110,18 +104,6 @@ public final class StreamTask {
     public void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
         queue(partition).add(records);
         counters.consumed.add(records.size());
-    }
-
-    /** Processes a record that has bypassed its topic, within the step of another task. */
-    void processNow(TopicPartition partition, ConsumerRecord<byte[], byte[]> record) {
-        InputQueue queue = queue(partition);
-        queue.add(List.of(record));
-        counters.produced.increment();
-        counters.consumed.increment();
-        while (queue.headTimestampMs() != InputQueue.NO_TIMESTAMP) {
-            queue.processHead();
-            counters.processed.increment();
-        }
     }
 
     /** Returns whether neither the task nor the broker has a record left for it. */
@@ -173,7 +155,7 @@ public final class StreamTask {
                 break;
             }
             queue.processHead();
-            processed++;
+            processed += 1 + queue.processRun(recordsMax - processed - 1);
             if (timeIsUp.getAsBoolean()) {
                 break;
             }
@@ -181,8 +163,13 @@ public final class StreamTask {
         if (processed > 0) {
             counters.processed.add(processed);
         }
-        graph.afterStep(nowMs);
+        afterStep(nowMs);
         return processed;
+    }
+
+    void afterStep(long nowMs) {
+        byPartition.values().forEach(InputQueue::countBypassed);
+        graph.afterStep(nowMs);
     }
 
     /**
@@ -242,7 +229,7 @@ public final class StreamTask {
         return queue(partition).partitionTimeMs();
     }
 
-    private InputQueue queue(TopicPartition partition) {
+    InputQueue queue(TopicPartition partition) {
         InputQueue queue = byPartition.get(partition);
         if (queue == null) {
             throw new IllegalArgumentException("Task " + id + " does not read " + partition);

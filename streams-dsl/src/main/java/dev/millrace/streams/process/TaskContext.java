@@ -76,6 +76,12 @@ final class TaskContext implements OperatorContext {
         hadRecords = true;
     }
 
+    /** Notes that a batch comes. Its rows have no origin, since none of them fails or is written. */
+    void atBatch() {
+        betweenRecords();
+        hadRecords = true;
+    }
+
     /** Returns the source time of the current record's result. A result with a timestamp of its own, as from a cache, is not behind any. */
     long sourceTimeMs(long timestampMs) {
         return timestampMs == recordMs ? Math.max(timestampMs, sourceTimeMs) : timestampMs;

@@ -1,10 +1,12 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.OffsetMetadata;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.StoreReader;
 import java.util.List;
@@ -32,6 +34,16 @@ public interface TaskGraph extends AutoCloseable {
 
         /** Passes the prepared record through the operators. */
         void process(ConsumerRecord<byte[], byte[]> record, long timestampMs);
+
+        /** Deserializes a {@linkplain FetchedBlock#runEnd run} of records. Returns null if they have to be prepared one by one. */
+        default @Nullable RelationBatch prepareAll(FetchedBlock run) {
+            return null;
+        }
+
+        /** Passes rows through the operators. Returns false, without any effect, if they have to come one by one. */
+        default boolean processAll(RelationBatch batch) {
+            return false;
+        }
     }
 
     /**

@@ -172,6 +172,9 @@ final class Committer {
                 || tables.memoryIsUsedUp()
                 || new OrderedCommit(tasks.runningTasks()).isUrgent()
                 || tasks.commitRequested();
+        if (engine.expectsEnd) {
+            putOffMs = Math.max(putOffMs, FiniteCommits.delayMs(engine.settings, tasks.heldBytes()));
+        }
         if (open.hasUncommitted()) {
             putOffMs = Math.min(putOffMs, TransactionTimeout.SPARE_MS / 4); // A transaction is open.
         }

@@ -13,6 +13,9 @@ final class FiniteCommits {
 
     private static final long PAUSE_MS_MAX = 30_000;
 
+    /** About the memory of a group that an operator holds for its next flush. */
+    private static final long HELD_BYTES_PER_RECORD = 250;
+
     private FiniteCommits() {}
 
     /** Returns the least time from a commit to the next one, given the records that its flush has sent. */
@@ -23,5 +26,10 @@ final class FiniteCommits {
         return Math.max(
                 settings.exactlyOnce() ? TRANSACTION_MS : 0,
                 Math.min(PAUSE_MS_MAX, flushedRecords / FLUSHED_RECORDS_PER_MS));
+    }
+
+    /** Returns the same for a flush that is yet to come. A load whose groups fit the memory thus stores them once in this time. */
+    static long delayMs(Settings settings, long heldBytes) {
+        return heldBytes == 0 ? 0 : pauseMs(settings, heldBytes / HELD_BYTES_PER_RECORD);
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.ClientInternals;
+import dev.millrace.rows.producer.OpenBatches;
 import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
@@ -37,6 +39,7 @@ final class ProducerSession implements RecordCollector, Callback {
     final DeliveredOffsets delivered = new DeliveredOffsets();
 
     private final Producer<byte[], byte[]> producer;
+    private final @Nullable OpenBatches batches;
     private final boolean exactlyOnce;
     private final TransactionTimeout timeout;
     private final FutureTimestamps futureTimestamps;
@@ -60,6 +63,7 @@ final class ProducerSession implements RecordCollector, Callback {
             SplitGuard guard,
             Counters counters) {
         this.producer = producer;
+        this.batches = ClientInternals.areKnown() ? OpenBatches.of(producer) : null;
         this.exactlyOnce = exactlyOnce;
         this.timeout = timeout;
         this.futureTimestamps = futureTimestamps;
@@ -155,7 +159,10 @@ final class ProducerSession implements RecordCollector, Callback {
         checkDelivered();
         try {
             begin();
-            producer.send(futureTimestamps.limit(record), callback);
+            ProducerRecord<byte[], byte[]> limited = futureTimestamps.limit(record);
+            if (batches == null || batches.append(limited, callback) == null) {
+                producer.send(limited, callback);
+            }
         } catch (KafkaException | IllegalStateException e) {
             throw new DeliveryException("Can't send to topic '" + record.topic() + "': " + e.getMessage(), e);
         }

@@ -1,5 +1,7 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.ClientInternals;
+import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.DeliveryException;
@@ -26,6 +28,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Metric;
@@ -76,6 +79,7 @@ public final class StreamThread implements Runnable {
     private final int number;
     private final Listener listener;
     private final Consumer<byte[], byte[]> consumer;
+    private final @Nullable BlockCollector blocks;
     private final @Nullable Metric responses;
     private final Admin admin;
     private final ChangelogReader changelogs;
@@ -120,6 +124,10 @@ public final class StreamThread implements Runnable {
         this.membership = new Membership(engine.state::offsetSums, engine.clock::nowMs);
         this.tables = new LocalTables(engine.state, engine.stateSettings, engine.clock);
         this.consumer = engine.clients.mainConsumer(number, membership);
+        // An application's subclass may change the records that it polls.
+        this.blocks = consumer.getClass() == KafkaConsumer.class && ClientInternals.areKnown()
+                ? BlockCollector.installIn(consumer)
+                : null;
         this.responses = consumer.metrics().values().stream()
                 .filter(metric -> metric.metricName().name().equals("response-total")
                         && metric.metricName().group().equals("consumer-metrics"))
@@ -394,7 +402,7 @@ public final class StreamThread implements Runnable {
         if (steps != null) {
             steps.onPolled(polled.partitions());
         }
-        tasks.add(polled);
+        tasks.add(polled, blocks);
         if (polled.isEmpty() && scheduler.isIdle()) {
             committer.onIdle();
         }
@@ -463,6 +471,9 @@ public final class StreamThread implements Runnable {
         closeQuietly("metrics", observer::onEnd);
         endSession(ProducerSession::close);
         closeQuietly("restore consumer", changelogs);
+        if (blocks != null) {
+            blocks.close();
+        }
         CloseOptions options = engine.clients.mainConsumerClosing(leavesForGood);
         closeQuietly("consumer", () -> consumer.close(options));
         if (!joined && options.groupMembershipOperation() == CloseOptions.GroupMembershipOperation.LEAVE_GROUP) {

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.TaskId;
@@ -137,14 +138,13 @@ final class TaskSlots {
 
     /** Returns whether an operator has asked for a commit, or the operators hold as much memory as the thread's stores may. */
     boolean commitRequested() {
-        long heldBytes = 0;
-        for (StreamTask task : runningTasks) {
-            if (task.graph().commitRequested()) {
-                return true;
-            }
-            heldBytes += task.graph().heldBytes();
-        }
-        return heldBytes > engine.state.budget().rowBytesPerThread();
+        return any(TaskGraph::commitRequested)
+                || heldBytes() > engine.state.budget().rowBytesPerThread();
+    }
+
+    /** Returns an estimate of the heap that the next flush frees outside the stores. */
+    long heldBytes() {
+        return runningTasks.stream().mapToLong(task -> task.graph().heldBytes()).sum();
     }
 
     List<AssignedTask> assignedTasks() {
@@ -277,7 +277,8 @@ final class TaskSlots {
         refresh();
     }
 
-    void add(ConsumerRecords<byte[], byte[]> polled) {
+    /** @param blocks null if the consumer makes none */
+    void add(ConsumerRecords<byte[], byte[]> polled, @Nullable BlockCollector blocks) {
         for (TopicPartition partition : polled.partitions()) {
             TaskSlot slot = byPartition.get(partition);
             if (slot == null || !slot.running()) {
@@ -285,7 +286,7 @@ final class TaskSlots {
             }
             StreamTask task = slot.task();
             List<ConsumerRecord<byte[], byte[]>> records = polled.records(partition);
-            task.add(partition, records);
+            task.add(partition, blocks == null ? records : blocks.unwrap(partition, records));
             slot.lastFetched.put(partition, records.get(records.size() - 1).offset());
             if (task.unprocessed(partition) > engine.settings.bufferedRecordsPerPartition()) {
                 consumer.pause(Set.of(partition));

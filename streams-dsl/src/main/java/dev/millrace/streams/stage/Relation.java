@@ -1,8 +1,8 @@
 package dev.millrace.streams.stage;
 
 import dev.millrace.streams.kstream.KStream;
-import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.record.stored.SortKeys;
@@ -48,7 +48,7 @@ public record Relation(TopologyGraph graph, PlanNode node) {
         TopologyGraph graph = relations.get(0).graph;
         String topic = name + TopologyGraph.REPARTITION_SUFFIX;
         List<Relation> packed = IntStream.range(0, relations.size())
-                .mapToObj(number -> relations.get(number).then(topic + "-send", pack(number, columns)))
+                .mapToObj(number -> relations.get(number).then(topic + "-send", new RelationStep.Send(number, columns)))
                 .toList();
         Relation all = packed.size() == 1 ? packed.get(0) : of(topic + "-merge", new StreamStep.PassThrough(), packed);
         var source = new Relation(
@@ -58,7 +58,7 @@ public record Relation(TopologyGraph graph, PlanNode node) {
             graph.readFirst(source.node);
         }
         return IntStream.range(0, relations.size())
-                .mapToObj(number -> source.then(topic + "-receive", unpack(number)))
+                .mapToObj(number -> source.then(topic + "-receive", new RelationStep.Receive(number)))
                 .toList();
     }
 
@@ -67,17 +67,5 @@ public record Relation(TopologyGraph graph, PlanNode node) {
         return Utils.toPositive(Utils.murmur2(
                         SortKeys.of(values, IntStream.range(0, values.length).toArray())))
                 % partitions;
-    }
-
-    private static Step pack(int relation, int[] columns) {
-        return new StreamStep.Map((weight, row) -> KeyValue.pair(
-                SortKeys.of((Object[]) row, columns), new WeightedRow(relation, (Long) weight, (Object[]) row)));
-    }
-
-    private static Step unpack(int relation) {
-        return new StreamStep.FlatMap(
-                (key, value) -> value instanceof WeightedRow change && change.relation() == relation
-                        ? List.of(KeyValue.pair(change.weight(), change.row()))
-                        : List.of());
     }
 }

@@ -124,7 +124,7 @@ class CommitterTest implements Clock {
                     Optional.empty()));
         }
         tasks.resumeDrained();
-        tasks.add(consumer.poll(Duration.ZERO));
+        tasks.add(consumer.poll(Duration.ZERO), null);
         tasks.runningTasks().get(0).step(nowMs, keys, InputLag.NONE);
         tasks.resumeDrained();
     }

@@ -30,4 +30,10 @@ class FiniteCommitsTest {
         assertThat(FiniteCommits.pauseMs(exactlyOnce(Map.of("commit.interval.ms", "100")), 50_000))
                 .isZero();
     }
+
+    @Test
+    void held_groups_put_their_flush_off() {
+        assertThat(FiniteCommits.delayMs(exactlyOnce(Map.of()), 0)).isZero();
+        assertThat(FiniteCommits.delayMs(exactlyOnce(Map.of()), 25_000_000)).isEqualTo(20_000);
+    }
 }

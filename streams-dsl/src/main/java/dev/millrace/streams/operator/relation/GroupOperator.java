@@ -8,6 +8,7 @@ import dev.millrace.streams.plan.AggregateCall;
 import dev.millrace.streams.plan.AggregateCall.Kind;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.math.BigDecimal;
@@ -36,6 +37,7 @@ final class GroupOperator extends StatefulOperator {
     private final AggregateCall[] calls;
     private final int[] allColumns;
     private final Function<byte @Nullable [], Group> reader;
+    private final BatchAggregator batches;
     private final ArrayDeque<Group> pending = new ArrayDeque<>();
 
     /** An aggregate of all rows has a result before the first of them. */
@@ -45,6 +47,7 @@ final class GroupOperator extends StatefulOperator {
         super(setup, step);
         this.step = step;
         this.calls = step.calls().toArray(AggregateCall[]::new);
+        this.batches = new BatchAggregator(step.groups(), calls);
         this.allColumns = IntStream.range(0, step.groups().length).toArray();
         this.reader =
                 stored -> stored == null ? new Group(calls.length) : Group.of(calls.length, StoredRows.read(stored, 0));
@@ -58,7 +61,8 @@ final class GroupOperator extends StatefulOperator {
         if (dropsAsLate(row, deadlineMs, timestampMs)) {
             return;
         }
-        Group group = open(row, deadlineMs, timestampMs);
+        Group group = open(row, step.groups(), deadlineMs);
+        group.timestampMs = timestampMs;
         if (step.merges()) {
             merge(group, row);
         } else {
@@ -73,6 +77,23 @@ final class GroupOperator extends StatefulOperator {
         if (group.rows == 0 && allColumns.length > 0) {
             group.columns = null;
         }
+        store.onChanged(group);
+    }
+
+    @Override
+    public boolean processBatch(RelationBatch batch) {
+        return step.takesBatches() && batches.add(batch);
+    }
+
+    @Override
+    public long heldBytes() {
+        return batches.heldBytes();
+    }
+
+    private void mergeBatched(Group part) {
+        Group group = open(requireNonNull(part.columns), allColumns, RowStore.NO_DEADLINE);
+        group.timestampMs = Math.max(group.timestampMs, part.timestampMs);
+        group.merge(calls, part);
         store.onChanged(group);
     }
 
@@ -124,17 +145,17 @@ final class GroupOperator extends StatefulOperator {
         return group.pending ? group.sent : result(group, RowStore.NO_DEADLINE);
     }
 
-    private Group open(@Nullable Object[] row, long deadlineMs, long timestampMs) {
-        Group group = store.entry(store.key(deadlineMs, GROUPS, row, step.groups()), reader);
+    private Group open(@Nullable Object[] row, int[] columns, long deadlineMs) {
+        Group group = store.entry(store.key(deadlineMs, GROUPS, row, columns), reader);
         if (!group.pending && step.deadline() == null) {
             group.pending = true;
+            group.timestampMs = 0;
             group.sent = result(group, deadlineMs);
             pending.add(group);
         }
         if (group.columns == null) {
-            group.columns = Rows.select(row, step.groups());
+            group.columns = Rows.select(row, columns);
         }
-        group.timestampMs = timestampMs;
         return group;
     }
 
@@ -209,15 +230,18 @@ final class GroupOperator extends StatefulOperator {
 
     @Override
     public void afterStep() {
-        if (pending.size() > PENDING_MAX) {
+        if (pending.size() > PENDING_MAX || batches.isFull()) {
             context.requestCommit();
         }
     }
 
     @Override
     boolean sendPending(BooleanSupplier timeIsUp) {
+        if (!batches.drain(this::mergeBatched, timeIsUp)) {
+            return false;
+        }
         if (mayLackTotal && pending.isEmpty()) {
-            store.onChanged(open(NO_COLUMNS, RowStore.NO_DEADLINE, 0));
+            store.onChanged(open(NO_COLUMNS, allColumns, RowStore.NO_DEADLINE));
         }
         mayLackTotal = false;
         for (boolean goOn = true; goOn && !pending.isEmpty(); goOn = !timeIsUp.getAsBoolean()) {

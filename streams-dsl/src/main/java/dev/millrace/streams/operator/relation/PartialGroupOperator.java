@@ -5,13 +5,16 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.AggregateCall;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.state.table.ByteKey;
 import java.math.BigDecimal;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Aggregates the changes between two commits. Each commit sends all its groups, so it needs no store. */
@@ -25,8 +28,10 @@ final class PartialGroupOperator extends RelationOperator {
     private final int[] columns;
     private final AggregateCall[] calls;
     private final boolean retracts;
+    private final boolean takesBatches;
     private final BinaryOutput keys = new BinaryOutput();
     private final Map<ByteKey, Group> groups = new LinkedHashMap<>();
+    private final BatchAggregator batches;
     private long heldBytes;
 
     PartialGroupOperator(OperatorSetup setup, RelationStep.PartialAggregate step) {
@@ -34,6 +39,8 @@ final class PartialGroupOperator extends RelationOperator {
         this.columns = step.groups();
         this.retracts = step.retracts();
         this.calls = step.calls().toArray(AggregateCall[]::new);
+        this.batches = new BatchAggregator(columns, calls);
+        this.takesBatches = step.takesBatches();
     }
 
     @Override
@@ -72,11 +79,29 @@ final class PartialGroupOperator extends RelationOperator {
 
     @Override
     public long heldBytes() {
-        return heldBytes;
+        return heldBytes + batches.heldBytes();
+    }
+
+    @Override
+    public boolean processBatch(RelationBatch batch) {
+        return takesBatches && batches.add(batch);
+    }
+
+    private void mergeBatched(Group part) {
+        @Nullable Object[] key = Objects.requireNonNull(part.columns);
+        Group group = groups.putIfAbsent(
+                new ByteKey(SortKeys.of(key, IntStream.range(0, key.length).toArray())), part);
+        if (group != null) {
+            group.timestampMs = Math.max(group.timestampMs, part.timestampMs);
+            group.merge(calls, part);
+        }
     }
 
     @Override
     public boolean flush(BooleanSupplier timeIsUp) {
+        if (!batches.drain(this::mergeBatched, timeIsUp)) {
+            return false;
+        }
         Iterator<Group> unsent = groups.values().iterator();
         for (boolean goOn = true; goOn && unsent.hasNext(); goOn = !timeIsUp.getAsBoolean()) {
             Group group = unsent.next();

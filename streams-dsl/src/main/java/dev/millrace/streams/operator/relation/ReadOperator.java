@@ -5,6 +5,7 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.util.Arrays;
@@ -39,6 +40,11 @@ final class ReadOperator extends Operator {
         } else if (value != null) {
             forward(1L, checked((Object[]) value), timestampMs);
         }
+    }
+
+    @Override
+    public boolean processBatch(RelationBatch batch) {
+        return !keyed && columns.wereAllPresent() && forwardBatch(batch);
     }
 
     /**

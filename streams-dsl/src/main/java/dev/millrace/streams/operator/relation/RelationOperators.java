@@ -12,6 +12,10 @@ public final class RelationOperators {
     public static Operator create(RelationStep step, OperatorSetup setup) {
         if (step instanceof RelationStep.Read read) {
             return new ReadOperator(setup, read);
+        } else if (step instanceof RelationStep.Send send) {
+            return new SendOperator(setup, send);
+        } else if (step instanceof RelationStep.Receive receive) {
+            return new ReceiveOperator(setup, receive);
         } else if (step instanceof RelationStep.FromTable table) {
             return new FromTableOperator(setup, table);
         } else if (step instanceof RelationStep.ToPairs pairs) {

@@ -51,6 +51,11 @@ final class SeenColumns {
         return isWhole ? row : Arrays.copyOf(row, names.size());
     }
 
+    /** Returns whether the last row had all columns, so that further such rows need no check. */
+    boolean wereAllPresent() {
+        return NONE.equals(lastAbsent);
+    }
+
     private void onOtherColumns(BitSet absent) throws LostColumnsException {
         List<String> dropped = absent.stream()
                 .filter(column -> (seen.get(column / PER_NUMBER).get() & bitOf(column)) != 0)

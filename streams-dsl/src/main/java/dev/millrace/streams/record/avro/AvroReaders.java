@@ -127,7 +127,7 @@ final class AvroReaders {
         return (standard == StandardType.BIG_DECIMAL ? AvroScalar.of(schema) : AvroScalar.plain(schema)).decoder();
     }
 
-    private static @Nullable LogicalType logicalType(Schema schema) {
+    static @Nullable LogicalType logicalType(Schema schema) {
         String name = schema.getProp(Props.NAME);
         return name == null && schema.getProp(Props.LOGICAL_TYPE) != null
                 ? StandardType.named(schema.getProp(Props.LOGICAL_TYPE))
@@ -135,7 +135,7 @@ final class AvroReaders {
                         name != null ? name : schema.getFullName(), schema.getObjectProp(Props.VERSION) != null);
     }
 
-    private static @Nullable Object scale(Schema schema) {
+    static @Nullable Object scale(Schema schema) {
         Object scale = schema.getObjectProp(Props.SCALE);
         return scale == null && schema.getObjectProp(Props.PARAMETERS) instanceof Map<?, ?> parameters
                 ? parameters.get(LogicalType.SCALE)

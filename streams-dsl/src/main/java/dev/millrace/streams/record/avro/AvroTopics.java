@@ -7,16 +7,20 @@ import dev.millrace.rows.avro.AvroEncoder;
 import dev.millrace.rows.avro.AvroEncoders;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.TopicSchemas;
 import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.schemas.client.WireReader;
+import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.mapping.Shape;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.avro.Schema;
@@ -37,11 +41,38 @@ public final class AvroTopics {
     private final WireReader<Object> keyTags;
 
     /** Reads records in Confluent's wire format. One thread only. */
-    @FunctionalInterface
-    public interface Decoder {
+    public static final class Decoder implements RelationBatch.Reader {
+        private final WireReader<Object> wire;
 
-        @Nullable
-        Object read(String topic, @Nullable Headers headers, byte[] record);
+        private Decoder(WireReader<Object> wire) {
+            this.wire = wire;
+        }
+
+        public @Nullable Object read(String topic, @Nullable Headers headers, byte[] record) {
+            return wire.read(topic, headers, record);
+        }
+
+        @Override
+        public @Nullable List<BatchColumn> readAll(FetchedBlock run) {
+            var last = wire.lastReaderFor(
+                    run.partition().topic(), run.headers(0), run.values().copyOfBytes(0));
+            return last instanceof Payloads known && known.columns != null
+                    ? known.columns.read(run.values(), run.size())
+                    : null;
+        }
+    }
+
+    private record Payloads(AvroDecoder decoder, @Nullable AvroColumns columns)
+            implements WireReader.PayloadReader<Object> {
+
+        @Override
+        public @Nullable Object read(byte[] record, int offset) {
+            try {
+                return decoder.read(new BinaryInput(record, offset, Containers.DEPTH_MAX));
+            } catch (ValueException e) {
+                throw new UnfitValueException(e);
+            }
+        }
     }
 
     public AvroTopics(Map<String, ?> settings) {
@@ -53,7 +84,7 @@ public final class AvroTopics {
     }
 
     public Decoder decoder(DeclaredType type, boolean isKey) {
-        return new WireReader<Object>(isKey ? keys : values, (topic, schema) -> payloadReader(schema, type))::read;
+        return new Decoder(new WireReader<>(isKey ? keys : values, (topic, schema) -> payloadReader(schema, type)));
     }
 
     /** Returns the writer for the values of a shape in a topic. Registers their schema. */
@@ -101,12 +132,6 @@ public final class AvroTopics {
 
     private static WireReader.PayloadReader<Object> payloadReader(Schema schema, DeclaredType type) {
         AvroDecoder decoder = AvroDecoders.payload(schema, new AvroReaders().of(schema, type));
-        return (record, offset) -> {
-            try {
-                return decoder.read(new BinaryInput(record, offset, Containers.DEPTH_MAX));
-            } catch (ValueException e) {
-                throw new UnfitValueException(e);
-            }
-        };
+        return new Payloads(decoder, AvroColumns.of(schema, type));
     }
 }

@@ -1,10 +1,13 @@
 package dev.millrace.streams.record.topic;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.rows.value.Conversion;
 import dev.millrace.schemas.client.WireFormat;
+import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.avro.AvroTopics;
 import dev.millrace.streams.record.json.Documents;
@@ -13,6 +16,7 @@ import dev.millrace.streams.record.json.NotJsonException;
 import java.time.temporal.Temporal;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Headers;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Reads keys or values as a class, in whatever format they have: Avro starts with the byte 0 or 1, which JSON and text never
  * do. A basic type is also read from plain text and from the bytes of Kafka's own serializers. One thread only.
  */
-final class RecordDeserializer<T> implements Deserializer<T> {
+final class RecordDeserializer<T> implements Deserializer<T>, RelationBatch.Reader {
 
     private static final int GUID_TAG_BYTES = 17;
     private static final Pattern COUNT = Pattern.compile("-?\\d{1,18}");
@@ -68,6 +72,11 @@ final class RecordDeserializer<T> implements Deserializer<T> {
         } catch (StackOverflowError e) { // The stack may end before the limit of nesting.
             throw new UnfitValueException("the value has too many levels for the thread's stack: use a list");
         }
+    }
+
+    @Override
+    public @Nullable List<BatchColumn> readAll(FetchedBlock run) {
+        return avro == null ? null : avro.readAll(run);
     }
 
     private @Nullable Object convert(@Nullable Object given) throws ValueException {

@@ -1,6 +1,7 @@
 package dev.millrace.sql.translate;
 
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Rank;
@@ -10,6 +11,7 @@ import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.RowRanking;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class GroupTranslator {
 
     private static final int ORDER_BYTES = 32;
+    private static final Set<ValueType> EXACT_NUMBERS =
+            Set.of(ValueType.INT8, ValueType.INT16, ValueType.INT32, ValueType.INT64, ValueType.DECIMAL);
 
     private GroupTranslator() {}
 
@@ -48,10 +52,20 @@ final class GroupTranslator {
                 && (!retracts
                         || groups.stream()
                                 .allMatch(at -> input.columns().get(at).type().hasOneForm()));
-        var partial = new RelationStep.PartialAggregate(Translation.array(groups), calls, retracts);
+        boolean takesBatches = !retracts
+                && deadline == null
+                && groups.stream().allMatch(at -> input.columns().get(at).type().hasOneForm())
+                && calls.stream().allMatch(call -> takesBatches(call, input));
+        var partial = new RelationStep.PartialAggregate(Translation.array(groups), calls, retracts, takesBatches);
         List<Integer> keys = inTwoSteps ? partial.resultGroups() : groups;
         var step = new RelationStep.Aggregate(
-                translation.state("groups", aggregate), Translation.array(keys), calls, retracts, inTwoSteps, deadline);
+                translation.state("groups", aggregate),
+                Translation.array(keys),
+                calls,
+                retracts,
+                inTwoSteps,
+                takesBatches && !inTwoSteps,
+                deadline);
         return translation
                 .placeBy(
                         inTwoSteps
@@ -61,6 +75,16 @@ final class GroupTranslator {
                         keys)
                 .then(NodeText.name(aggregate), step)
                 .by(IntStream.range(0, groups.size()).boxed().toList());
+    }
+
+    private static boolean takesBatches(AggregateCall call, Node input) {
+        if (call.argument() == null || call.kind() == AggregateCall.Kind.COUNT) {
+            return call.isMergeable(false);
+        }
+        SqlType type = input.columns().get(call.argument()).type();
+        return call.isMergeable(false)
+                && EXACT_NUMBERS.contains(type.kind())
+                && (!call.isExtreme() || type.hasOneForm());
     }
 
     static Placed translate(Rank rank, Translation translation) {

@@ -75,7 +75,7 @@ final class RowTranslator {
     static Placed compute(Node.Unary node, boolean canFail, Translation translation, RelationStep.RowMapper mapper) {
         Step step = canFail && translation.changes.retracts(node.input())
                 ? new RelationStep.ComputeTentative(translation.state("failures"), mapper)
-                : new RelationStep.Compute(mapper);
+                : new RelationStep.Compute(mapper, BatchMappers.of(node, translation));
         return translation.rowsOf(node.input()).then(NodeText.name(node), step);
     }
 

@@ -19,6 +19,7 @@ import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.stage.Relation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,9 +100,7 @@ final class ScanTranslator {
     private TimestampExtractor eventTime(Table table) {
         Expression time = translation.times.of(table);
         if (time == null) {
-            return translation.times.graceMs() == null
-                    ? (record, reachedMs) -> Math.max(0, record.timestamp())
-                    : (record, reachedMs) -> 0;
+            return translation.times.graceMs() == null ? RowTimes.WRITE_TIME : (record, reachedMs) -> 0;
         }
         Evaluator evaluator = translation.evaluator(time);
         return (record, reachedMs) -> Math.max(0, timeMs(evaluator, record, reachedMs));
@@ -139,7 +138,11 @@ final class ScanTranslator {
                 ? all
                 : all.then(
                         NodeText.name(scan),
-                        new RelationStep.Compute((row, results) -> results.accept(Rows.select(row, columns))));
+                        new RelationStep.Compute(
+                                (row, results) -> results.accept(Rows.select(row, columns)),
+                                batch -> batch.with(Arrays.stream(columns)
+                                        .mapToObj(batch.columns()::get)
+                                        .toList())));
     }
 
     /** Places constant rows behind any table, since each task needs an input. A row's number makes a failing value a bad row. */
