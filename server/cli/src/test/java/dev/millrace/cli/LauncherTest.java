@@ -223,6 +223,15 @@ class LauncherTest {
             java("");
         }
 
+        @Test
+        void a_run_with_a_small_heap_begins_with_room_for_the_objects_of_its_archive()
+                throws IOException, InterruptedException {
+            launch(Map.of(), "--version");
+            script("jdk/bin/java", "printf '%s\\n' \"$@\" | grep -e -Xms | tail -n 1");
+
+            assertThat(launch(Map.of("MILLRACE_HEAP", "256m"), "run")).isEqualTo("-Xms32m\n");
+        }
+
         /** Installs a Java that writes its arguments to the archive in a training, and else prints the archive. */
         private void java(String inTraining) throws IOException {
             script("jdk/bin/java", """

@@ -30,7 +30,8 @@ final class WarmUpPipeline {
     /** Enough for the JVM to compile the code that runs for each record, and so to note it in the archive. */
     private static final int ROWS = 3_000;
 
-    private static final int FEW_ROWS = 10;
+    /** Enough for some batches of rows. */
+    private static final int FEW_ROWS = 2_500;
 
     private WarmUpPipeline() {}
 
