@@ -4,6 +4,7 @@ import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the messages and the progress of a run. On a terminal the progress is one line that is updated in place; elsewhere
@@ -21,6 +22,8 @@ public final class Console {
     private final int columns;
 
     private UnaryOperator<Problem> words = UnaryOperator.identity();
+    private @Nullable String deferred;
+    private long deferredUntilMs;
     private boolean progressShown;
     private long lastPlainMs = Long.MIN_VALUE / 2;
     private String lastPlain = "";
@@ -51,7 +54,17 @@ public final class Console {
         out.flush();
     }
 
+    /** Prints a line with the first progress after a time, if the run lasts that long. */
+    synchronized void lineAt(long timeMs, String text) {
+        deferred = text;
+        deferredUntilMs = timeMs;
+    }
+
     public synchronized void progress(String progress, long nowMs) {
+        if (deferred != null && nowMs >= deferredUntilMs) {
+            line(deferred);
+            deferred = null;
+        }
         String text = TerminalText.line(progress);
         if (rewrites) {
             out.print("\r\033[2K" + TerminalText.clip(text, columns));

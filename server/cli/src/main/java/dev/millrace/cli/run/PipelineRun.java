@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelineRun {
     private static final long STOP_TIMEOUT_S = 30;
+    private static final long SMALL_RUN_MS_MAX = 15_000;
 
     private final RunOptions options;
 
@@ -223,7 +224,7 @@ public final class PipelineRun {
                     untilDone);
             // The sink has released an embedded database by now, or shares its driver with the queries.
             var configured = new ConfiguredPlugins(worker, plugins);
-            return Summary.addTo(report, part.whole(), view -> QueryView.of(
+            return Summary.addTo(report, part.whole(), cluster != null, view -> QueryView.of(
                             view, part, user -> configured.connector(user).loader())
                     .render());
         }
@@ -288,10 +289,7 @@ public final class PipelineRun {
                 throw new UserError("--open: the console does not answer on this machine: correct "
                         + ServerConfig.CONSOLE_ACCESS + " or " + ServerConfig.HTTP_LISTENERS);
             }
-            console.line((cluster == null ? "server ready on " : "running on ")
-                    + server.bootstrapServers()
-                    + server.httpAddress().map(address -> ", http " + address).orElse(""));
-            page.ifPresent(address -> console.line("console at " + address));
+            showAddresses(server, untilDone && cluster == null && !opensConsole);
             var session = new RunSession(part, descriptions, server, cluster, console, stop, step);
             // Elsewhere, other processes may read the results.
             boolean isAlone = cluster == null && part.only().isEmpty();
@@ -333,6 +331,24 @@ public final class PipelineRun {
             } else {
                 storage.closeServer();
             }
+        }
+    }
+
+    /** @param areTemporary whether the server ends with the input, so that a small run has no use for its addresses */
+    private void showAddresses(MillraceServer server, boolean areTemporary) {
+        Optional<String> page = server.consoleAddress().map(address -> "console at " + address);
+        if (areTemporary) {
+            console.lineAt(
+                    startedMs + SMALL_RUN_MS_MAX,
+                    "still running · topics on " + server.bootstrapServers()
+                            + page.or(() -> server.httpAddress().map(address -> "http " + address))
+                                    .map(text -> " · " + text)
+                                    .orElse(""));
+        } else {
+            console.line((cluster == null ? "server ready on " : "running on ")
+                    + server.bootstrapServers()
+                    + server.httpAddress().map(address -> ", http " + address).orElse(""));
+            page.ifPresent(console::line);
         }
     }
 

@@ -25,8 +25,13 @@ final class Summary {
 
     private Summary() {}
 
-    /** Returns the report with its lines, and with an error for each query that fails. */
-    static RunReport addTo(RunReport report, Pipeline pipeline, Function<Pipeline.View, String> views) {
+    /**
+     * Returns the report with its lines, and with an error for each query that fails.
+     *
+     * @param isOnCluster whether the brokers outlast the run
+     */
+    static RunReport addTo(
+            RunReport report, Pipeline pipeline, boolean isOnCluster, Function<Pipeline.View, String> views) {
         List<String> lines = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         if (report.through()) {
@@ -47,7 +52,9 @@ final class Summary {
         lines.addAll(ofParts(report));
         new TableVerdicts(report.tables()).troubles().forEach(trouble -> lines.add("  " + trouble));
         lines.add("  data in " + report.data());
-        lines.add("  topics on " + report.bootstrapServers());
+        if (isOnCluster) {
+            lines.add("  topics on " + report.bootstrapServers());
+        }
         lines.replaceAll(TerminalText::line);
         return report.with(lines, errors);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ConsoleTest {
@@ -35,5 +36,16 @@ class ConsoleTest {
         console.line("\u001b[2Ja\nb");
         console.progress("\rc", 0);
         assertThat(text.toString()).isEqualTo("\\u001b[2Ja\\nb" + System.lineSeparator() + "\r\033[2K\\rc");
+    }
+
+    @Test
+    void a_deferred_line_is_printed_once_when_the_run_has_lasted() {
+        var text = new StringWriter();
+        var plain = new Console(new PrintWriter(text), false);
+        plain.lineAt(100, "address");
+
+        List.of(99, 100, 101).forEach(nowMs -> plain.progress("1%", nowMs));
+
+        assertThat(text.toString().lines()).containsExactly("1%", "address");
     }
 }

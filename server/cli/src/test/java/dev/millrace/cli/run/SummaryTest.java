@@ -69,6 +69,7 @@ class SummaryTest {
                         List.of(),
                         List.of()),
                 pipeline,
+                true,
                 shown -> new QueryView(new ViewQuery(shown, LocalPlugins.ends(List.of()), List.of())).render());
     }
 
