@@ -6,6 +6,9 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.mirror.MirrorOutput;
 import dev.millrace.connect.position.MirrorPositions;
+import dev.millrace.connect.task.MirrorChange.Move;
+import dev.millrace.connect.task.MirrorChange.Row;
+import dev.millrace.connect.task.MirrorChange.Rows;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
@@ -38,14 +41,6 @@ public final class MirrorOutbox implements MirrorOutput {
 
     private static final int GROUPS_PER_MS = 1_000;
 
-    private sealed interface Change {}
-
-    private record Row(SourceRecord origin, ProducerRecord<byte[], byte[]> record) implements Change {}
-
-    private record Rows(SourceRecord origin, RecordBlock block) implements Change {}
-
-    private record Move(SourceEvent.Offset offset) implements Change {}
-
     private final ExactlyOnceDelivery delivery;
     private final TopicEnsurer topics;
     private final TopicsInUse topicsInUse;
@@ -56,7 +51,7 @@ public final class MirrorOutbox implements MirrorOutput {
     /** Runs a commit of records, and returns the pause that the brokers need after it. */
     private final ToLongFunction<Runnable> pacing;
 
-    private final Queue<Change> changes = new ArrayDeque<>();
+    private Queue<MirrorChange> changes = new ArrayDeque<>();
     private final Set<String> uncommittedTopics = new HashSet<>();
     private @Nullable Map<String, ?> lastOffset;
     private @Nullable Header group;
@@ -105,7 +100,7 @@ public final class MirrorOutbox implements MirrorOutput {
         if (group != null) {
             records.addHeader(group);
         }
-        changes.add(new Rows(origin, records));
+        changes.add(new Rows(Collections.nCopies(records.size(), origin), records));
     }
 
     private void note(SourceRecord origin, String topic, int records) {
@@ -199,6 +194,9 @@ public final class MirrorOutbox implements MirrorOutput {
         }
         long ageMsMax =
                 group != null ? GROUP_MS_MAX : heldRecords() < BACKLOG_RECORDS ? 0 : GroupedPolls.TRANSACTION_MS_MAX;
+        if (changes.size() >= MirrorChange.BLOCK_RECORDS_MIN && delivery.takesBlocks()) {
+            changes = new ArrayDeque<>(MirrorChange.inBlocks(changes));
+        }
         try {
             for (; !changes.isEmpty(); changes.remove()) {
                 send(changes.element());
@@ -231,12 +229,12 @@ public final class MirrorOutbox implements MirrorOutput {
         }
     }
 
-    private void send(Change change) {
+    private void send(MirrorChange change) {
         if (change instanceof Move move) {
             delivery.store(move.offset());
         } else if (change instanceof Rows rows) {
             beforeRecords(rows.block().topic());
-            delivery.sendBlock(Collections.nCopies(rows.block().size(), rows.origin()), rows.block());
+            delivery.sendBlock(rows.origins(), rows.block());
         } else if (change instanceof Row row) {
             ProducerRecord<byte[], byte[]> record = row.record();
             beforeRecords(record.topic());

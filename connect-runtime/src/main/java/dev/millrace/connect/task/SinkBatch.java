@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +81,7 @@ final class SinkBatch {
         try {
             SinkRecord first = transformations.apply(converters.fromBroker(consumed.get(0)));
             return first == null ? null : converters.toRows(consumed, first);
-        } catch (KafkaException reportedWithItsRecord) {
+        } catch (RuntimeException reportedWithItsRecord) {
             return null;
         }
     }

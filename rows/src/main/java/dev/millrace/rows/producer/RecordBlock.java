@@ -5,7 +5,10 @@ import static org.apache.kafka.common.utils.ByteUtils.sizeOfVarlong;
 
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.rows.contract.batch.ColumnVector;
+import dev.millrace.rows.contract.batch.VectorType;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -49,6 +52,37 @@ public final class RecordBlock {
             smallest = bytes(row) < bytes(smallest) ? row : smallest;
             largest = bytes(row) > bytes(largest) ? row : largest;
         }
+    }
+
+    /** Returns whether two records can be in one block. */
+    public static boolean areAlike(ProducerRecord<byte[], byte[]> one, ProducerRecord<byte[], byte[]> other) {
+        return one.value() != null
+                && other.value() != null
+                && (one.key() == null) == (other.key() == null)
+                && one.topic().equals(other.topic())
+                && Objects.equals(one.partition(), other.partition())
+                && Objects.equals(one.timestamp(), other.timestamp())
+                && one.headers().equals(other.headers());
+    }
+
+    /** Copies records that {@linkplain #areAlike are alike}. */
+    public static RecordBlock of(List<ProducerRecord<byte[], byte[]>> records) {
+        var keys = new ColumnVector(VectorType.BYTES, 0, records.size());
+        var values = new ColumnVector(VectorType.BYTES, 0, records.size());
+        for (int row = 0; row < records.size(); row++) {
+            keys.set(row, records.get(row).key());
+            values.set(row, records.get(row).value());
+        }
+        ProducerRecord<byte[], byte[]> first = records.get(0);
+        var block = new RecordBlock(
+                first.topic(),
+                first.partition(),
+                first.timestamp(),
+                first.key() == null ? null : keys,
+                values,
+                records.size());
+        first.headers().forEach(block::addHeader);
+        return block;
     }
 
     /** Adds a header to all records. */
