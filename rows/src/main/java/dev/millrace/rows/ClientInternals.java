@@ -1,20 +1,33 @@
 package dev.millrace.rows;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import org.apache.kafka.common.utils.AppInfoParser;
+import java.net.URL;
+import java.util.Properties;
+import org.apache.kafka.common.KafkaException;
 
 /** Reaches private members of Kafka's clients, which have no API for whole batches. Their version is pinned, and tests fail if such a member changes. */
 public final class ClientInternals {
-    static final String VERSION = "4.3.2";
+    private static final String VERSION = "4.3.2";
 
     private ClientInternals() {}
 
     /** Returns whether the pinned version is in use. A program with the streams library may bring another. */
     public static boolean areKnown() {
-        return AppInfoParser.getVersion().equals(VERSION);
+        // Other jars have a file of this name too, and Kafka's own reader of it is in another package from release 4.4
+        // on.
+        URL client = KafkaException.class.getResource("KafkaException.class");
+        var build = new Properties();
+        try (InputStream file = new URL(client, "../../../../kafka/kafka-version.properties").openStream()) {
+            build.load(file);
+        } catch (IOException repackagedWithoutIt) {
+            return false;
+        }
+        return build.getProperty("version", "").strip().equals(VERSION);
     }
 
     public static VarHandle handle(Class<?> owner, String name, Class<?> type) {
