@@ -18,8 +18,8 @@ public final class ClientInternals {
 
     /** Returns whether the pinned version is in use. A program with the streams library may bring another. */
     public static boolean areKnown() {
-        // Other jars have a file of this name too, and Kafka's own reader of it is in another package from release 4.4
-        // on.
+        // The file is looked up in the jar of the clients, since other jars have a file of the same name. The clients
+        // have a class that reads it, but that class moved to another package in their release 4.4.
         URL client = KafkaException.class.getResource("KafkaException.class");
         var build = new Properties();
         try (InputStream file = new URL(client, "../../../../kafka/kafka-version.properties").openStream()) {
