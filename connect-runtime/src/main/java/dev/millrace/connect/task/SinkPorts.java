@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The further means of a sink task that reads a mirror or batches. They cost nothing before their first use.
+ * The extra clients and settings of a sink task that reads a mirror or batches. They cost nothing before their first use.
  *
  * @param uncommittedReader creates a consumer without a group
  * @param filter the settings of each transformation up to the last filter; none without a filter

@@ -34,7 +34,7 @@ final class BatchAggregator {
     /** No sum overflows while the absolute values of all its numbers add up to less. */
     private static final double MAGNITUDE_MAX = 0x1p62;
 
-    /** Tells what the longs of a column stand for. */
+    /** The meaning of a column's longs: indexes in the dictionary, decimals of one scale, or whole numbers. */
     private record Form(boolean isBoxed, @Nullable Integer scale) {
 
         static Form of(BatchColumn column) {
@@ -58,7 +58,7 @@ final class BatchAggregator {
     /** The rows of the table that an unfinished {@link #drain} has passed on. */
     private int drained;
 
-    /** Those of the batches in the table. */
+    /** The form of each column. All batches in the table have the same forms. */
     private List<Form> forms = List.of();
 
     BatchAggregator(int[] keys, AggregateCall[] calls) {

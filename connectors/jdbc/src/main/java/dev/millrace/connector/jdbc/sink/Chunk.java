@@ -106,7 +106,7 @@ final class Chunk {
         return items;
     }
 
-    /** Returns the records that decide the marks: all single ones, and the last of each block. */
+    /** Returns the records whose offsets decide how far the sink has come: all single ones, and the last of each block. */
     List<SinkRecord> ends() {
         List<SinkRecord> ends = new ArrayList<>();
         for (Part part : parts) {

@@ -213,17 +213,17 @@ final class StepWriter {
     }
 
     /** Sends a chunk of the first attempt, and returns whether it was the last. */
-    private boolean send(Chunk items, boolean isLast) {
-        List<SinkRow> rows = items.rows(parts.net);
-        if (items.hasDeletes()
+    private boolean send(Chunk taken, boolean isLast) {
+        List<SinkRow> rows = taken.rows(parts.net);
+        if (taken.hasDeletes()
                 && (isLast ? parts.net.cascadesBeforeWrite(rows) : rows.stream().anyMatch(this::mayDeleteTooEarly))) {
             throw new GivenUpException("a delete must wait for later rows", false);
         }
         running.run();
-        Partitions.Move move = parts.partitions.movePast(items);
-        HandleConsumer<SQLException> offsets = move.storeWith(items::addKeysTo);
+        Partitions.Move move = parts.partitions.movePast(taken);
+        HandleConsumer<SQLException> offsets = move.storeWith(taken::addKeysTo);
         BooleanSupplier isTaken = isLast && transaction == null && !replacement.isActive()
-                ? () -> items.isEmpty()
+                ? () -> taken.isEmpty()
                         || parts.transactions.write(offsets, rows, parts.net.hasDeferrableKeys()) == null
                 : parts.transactions.start(offsets, rows, work -> transaction().start(work, false));
         running = () -> {

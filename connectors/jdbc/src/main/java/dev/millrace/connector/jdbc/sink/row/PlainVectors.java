@@ -97,7 +97,7 @@ final class PlainVectors {
                 return false;
             }
         }
-        // This search is the only one that the JVM does with vector instructions.
+        // Looks for NUL. String.indexOf uses vector instructions, so it is faster than a loop over the bytes.
         return new String(bytes, 0, lastEnd, StandardCharsets.ISO_8859_1).indexOf(0) < 0;
     }
 
