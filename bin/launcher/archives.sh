@@ -22,6 +22,8 @@ train() {
   # A training is too short for C2. A run's archive names the methods that C1 has compiled, and has no profiles: with them,
   # C2 would compile in each run what was hot in the training.
   OPTIONS+=(-XX:TieredStopAtLevel=2)
+  # Java 25 may crash while it writes the archive if classes have been unloaded before.
+  OPTIONS+=(-Xnoclassgc)
   exec "$JAVA" "${OPTIONS[@]}" "-XX:ErrorFile=$folder/crash" -XX:-CreateCoredumpOnCrash "$make" \
     dev.millrace.server.Main warm-up ${arguments[@]+"${arguments[@]}"} "$folder/data" >"$folder/output" 2>&1
 }
