@@ -33,7 +33,7 @@ final class RunWatch {
     /** The time between two reads of the parts' counters in a run that ends by itself. */
     private static final long FINITE_TICK_MS = 20;
 
-    /** While the sources have records, the time between two reads grows to 1% of the run's age, up to this limit. */
+    /** The time between two reads grows up to this limit: to 1% of the run's age while the sources have records, and to 0.2% afterwards. */
     private static final long LOAD_TICK_MS_MAX = 100;
 
     /** Replaces parts while a run goes on. */
@@ -84,8 +84,8 @@ final class RunWatch {
                 storage.require();
                 return Optional.of(new Audit(progress).all(end.get(), backlog::isCompacted));
             }
-            long loadTickMs = Math.min((nowMs - startedMs) / 100, LOAD_TICK_MS_MAX);
-            tickMs = watch.inputHasEnded(progress) ? FINITE_TICK_MS : Math.max(FINITE_TICK_MS, loadTickMs);
+            long tickByAgeMs = (nowMs - startedMs) / (watch.inputHasEnded(progress) ? 500 : 100);
+            tickMs = Math.max(FINITE_TICK_MS, Math.min(tickByAgeMs, LOAD_TICK_MS_MAX));
         } while (!stop.await(tickMs, TimeUnit.MILLISECONDS));
         return Optional.empty();
     }
