@@ -4,8 +4,8 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -14,9 +14,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.PriorityQueue;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,14 @@ public final class LastRows implements Closeable {
     /** The memory of a row without the bytes of its key and text. */
     private static final int ROW_BYTES = 96;
 
-    private static final Comparator<Entry> BY_KEY = (one, other) -> Arrays.compareUnsigned(one.key, other.key);
+    /** In a run, a row begins with the lengths of its key and text, and the number of its cells. */
+    private static final int HEAD_BYTES = 3 * Integer.BYTES;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private static final Comparator<Entry> BY_KEY = (one, other) -> one.keyStart != other.keyStart
+            ? Long.compareUnsigned(one.keyStart, other.keyStart)
+            : Arrays.compareUnsigned(one.key, other.key);
 
     /** A printed row and the number of its cells. Without cells, it deletes the key's row. */
     public static final class Entry {
@@ -39,10 +44,14 @@ public final class LastRows implements Closeable {
         public final byte[] text;
         public final int cells;
 
+        /** The first bytes of the key, which decide most comparisons. */
+        private final long keyStart;
+
         public Entry(byte[] key, byte[] text, int cells) {
             this.key = key;
             this.text = text;
             this.cells = cells;
+            this.keyStart = ByteBuffer.wrap(Arrays.copyOf(key, Long.BYTES)).getLong();
         }
     }
 
@@ -61,7 +70,11 @@ public final class LastRows implements Closeable {
     private record Run(FileChannel file, long rows) {}
 
     private final Path folder;
-    private final NavigableSet<Entry> recent = new TreeSet<>(BY_KEY);
+
+    /** The rows of the last {@link #sort}, and then the later ones in their order of arrival. */
+    private final ArrayList<Entry> recent = new ArrayList<>();
+
+    private long sortedBytes;
     /** The newest is first. */
     private final List<Run> runs = new ArrayList<>();
 
@@ -74,14 +87,28 @@ public final class LastRows implements Closeable {
 
     /** Adds or replaces a row, and returns its memory. */
     public long put(Entry row) {
-        Entry replaced = recent.ceiling(row);
-        if (replaced != null && BY_KEY.compare(replaced, row) == 0) {
-            recent.remove(replaced);
-            heldBytes -= bytes(replaced);
-        }
         recent.add(row);
         heldBytes += bytes(row);
+        if (heldBytes > 2 * sortedBytes) {
+            sort();
+        }
         return bytes(row);
+    }
+
+    /** Sorts the rows in memory, and drops the replaced ones. Equal keys keep their order. */
+    private void sort() {
+        recent.sort(BY_KEY);
+        int kept = 0;
+        for (int at = 0; at < recent.size(); at++) {
+            Entry row = recent.get(at);
+            if (at + 1 < recent.size() && BY_KEY.compare(row, recent.get(at + 1)) == 0) {
+                heldBytes -= bytes(row);
+            } else {
+                recent.set(kept++, row);
+            }
+        }
+        recent.subList(kept, recent.size()).clear();
+        sortedBytes = heldBytes;
     }
 
     private static long bytes(Entry row) {
@@ -107,20 +134,24 @@ public final class LastRows implements Closeable {
         runs.add(0, write(merged));
         runs.removeAll(merged);
         recent.clear();
+        recent.trimToSize();
         heldBytes = 0;
+        sortedBytes = 0;
         close(merged);
     }
 
     private Run write(List<Run> merged) throws IOException {
         FileChannel file = Spool.newScratchFile(folder);
         try {
-            var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
+            var out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
             long rows = merge(merged, row -> {
-                out.writeInt(row.key.length);
+                out.write(ByteBuffer.allocate(HEAD_BYTES)
+                        .putInt(row.key.length)
+                        .putInt(row.text.length)
+                        .putInt(row.cells)
+                        .array());
                 out.write(row.key);
-                out.writeInt(row.text.length);
                 out.write(row.text);
-                out.writeInt(row.cells);
             });
             out.flush();
             return new Run(file, rows);
@@ -134,6 +165,7 @@ public final class LastRows implements Closeable {
     private long merge(List<Run> older, Visitor visitor) throws IOException {
         var heads =
                 new PriorityQueue<Head>(Comparator.comparing(Head::row, BY_KEY).thenComparingInt(Head::age));
+        sort();
         Iterator<Entry> inMemory = recent.iterator();
         advance(() -> inMemory.hasNext() ? inMemory.next() : null, 0, heads);
         for (int i = 0; i < older.size(); i++) {
@@ -176,15 +208,23 @@ public final class LastRows implements Closeable {
 
         RunCursor(Run run) throws IOException {
             in = new DataInputStream(
-                    new BufferedInputStream(Channels.newInputStream(run.file().position(0))));
+                    new BufferedInputStream(Channels.newInputStream(run.file().position(0)), BUFFER_BYTES));
             remaining = run.rows();
         }
 
         @Override
         public @Nullable Entry next() throws IOException {
-            return remaining-- > 0
-                    ? new Entry(in.readNBytes(in.readInt()), in.readNBytes(in.readInt()), in.readInt())
-                    : null;
+            if (remaining-- <= 0) {
+                return null;
+            }
+            ByteBuffer head = ByteBuffer.wrap(read(HEAD_BYTES));
+            return new Entry(read(head.getInt()), read(head.getInt()), head.getInt());
+        }
+
+        private byte[] read(int length) throws IOException {
+            byte[] bytes = new byte[length];
+            in.readFully(bytes);
+            return bytes;
         }
     }
 }

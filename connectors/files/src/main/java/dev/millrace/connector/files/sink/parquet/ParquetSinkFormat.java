@@ -132,6 +132,9 @@ public final class ParquetSinkFormat implements SinkFormat {
         private Schema schema = SchemaBuilder.struct().build();
         private boolean isLoose;
 
+        /** The schema of the last row, if its fields are exactly the columns. */
+        private @Nullable Schema fitting;
+
         /** To the schema, by the schemas of records. */
         private final Map<Schema, Conversion> widenings = new HashMap<>();
 
@@ -162,6 +165,7 @@ public final class ParquetSinkFormat implements SinkFormat {
                         && schema.field(field.name()) != null;
             }
             if (hasGrown) {
+                fitting = null;
                 schema = SchemaBuilder.struct().build();
             }
             return hasGrown;
@@ -203,6 +207,12 @@ public final class ParquetSinkFormat implements SinkFormat {
                 encodeStruct(widens ? widened(struct) : struct);
             } else {
                 encodeFields(RecordFields.of(record, columns), widens);
+                if (isTable
+                        && record.value() instanceof Struct struct
+                        && ValueText.isNested(struct)
+                        && struct.schema().fields().equals(schema.fields())) {
+                    fitting = struct.schema();
+                }
             }
         }
 
@@ -215,10 +225,10 @@ public final class ParquetSinkFormat implements SinkFormat {
             }
         }
 
-        /** Returns whether the last row was a whole struct with the same schema object, as nearly all are. */
+        /** Returns whether a struct is a row of the layout as it is, as nearly all are. */
         @SuppressWarnings("ReferenceEquality")
         private boolean hasLayout(Struct struct, RecordColumns columns) {
-            return struct.schema() == schema && !isLoose && columns.isWholeValue();
+            return struct.schema() == fitting && columns.isWholeValue();
         }
 
         private boolean isWhole(Struct struct, RecordColumns columns) {
@@ -285,6 +295,7 @@ public final class ParquetSinkFormat implements SinkFormat {
             }
             schema = struct;
             isLoose = loose;
+            fitting = loose ? null : struct;
             layout = needed;
         }
 
