@@ -35,6 +35,13 @@ public record RelationBatch(int relation, List<BatchColumn> columns, long[] time
         return new RelationBatch(relation, others, timestampsMs);
     }
 
+    /** Copies some columns of a row to their places in an array. */
+    public void copyRow(int at, int[] wanted, @Nullable Object[] row) {
+        for (int column : wanted) {
+            row[column] = columns.get(column).get(at);
+        }
+    }
+
     /**
      * Computes a column.
      *
@@ -46,9 +53,7 @@ public record RelationBatch(int relation, List<BatchColumn> columns, long[] time
         @Nullable Object[] results = new Object[size()];
         long length = 0;
         for (int at = 0; at < results.length; at++) {
-            for (int column : read) {
-                row[column] = columns.get(column).get(at);
-            }
+            copyRow(at, read, row);
             results[at] = function.apply(row);
             length += lengthOf(results[at]);
             if (length > COLUMN_LENGTH_MAX) {

@@ -4,7 +4,13 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.JoinInput;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.record.BatchColumn;
+import dev.millrace.streams.record.RelationBatch;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -60,5 +66,38 @@ final class LookupOperator extends RelationOperator {
             context.dropped(
                     name, false, Arrays.asList(Rows.select(row, step.left().keys())), Arrays.asList(row), timestampMs);
         }
+    }
+
+    /** Takes a batch if each row has exactly one result, as with a foreign key. That bounds the work, and a dropped row is reported with its record. */
+    @Override
+    public boolean processBatch(RelationBatch batch) {
+        if (step.condition() != null) {
+            return false;
+        }
+        JoinInput left = step.left();
+        int[] keys = IntStream.concat(Arrays.stream(left.keys()), Arrays.stream(left.required()))
+                .distinct()
+                .toArray();
+        @Nullable Object[] row = new Object[left.width()];
+        @Nullable Object[][] joined = new Object[step.rightWidth()][batch.size()];
+        for (int at = 0; at < batch.size(); at++) {
+            batch.copyRow(at, keys, row);
+            RowBag partners = left.canMatch(row) ? bag(index, row, left.keys()) : null;
+            if (partners != null && partners.size() == 1) {
+                @Nullable
+                Object[] partner =
+                        Objects.requireNonNull(partners.first(Bytes.EMPTY)).row();
+                for (int column = 0; column < joined.length; column++) {
+                    joined[column][at] = partner[column];
+                }
+            } else if ((partners != null && partners.size() > 1) || left.alone() != JoinInput.Alone.UNMATCHED) {
+                return false;
+            }
+        }
+        List<BatchColumn> columns = new ArrayList<>(batch.columns());
+        for (@Nullable Object[] values : joined) {
+            columns.add(BatchColumn.of(values));
+        }
+        return forwardBatch(batch.with(columns));
     }
 }

@@ -56,7 +56,9 @@ class BatchedQueriesTest {
             "SELECT count(*) AS n, sum(price) AS s FROM %s WHERE k > 500",
             "SELECT k, count(DISTINCT name) AS n, max(name) AS m FROM %s GROUP BY k",
             "SELECT round(k::numeric, length(name)) AS spelled, count(*) AS n FROM %s GROUP BY 1",
-            "SELECT flag, sum(real) AS s, min(day) AS d FROM %s GROUP BY flag");
+            "SELECT flag, sum(real) AS s, min(day) AS d FROM %s GROUP BY flag",
+            "SELECT d.label, count(*) AS n, sum(t.price * d.rate) AS s FROM %s t LEFT JOIN rates FOR SYSTEM_TIME AS OF now() d ON d.k = t.k GROUP BY 1",
+            "SELECT d.label, count(*) AS n FROM %s t JOIN rates FOR SYSTEM_TIME AS OF now() d ON d.k = coalesce(t.k, 0) GROUP BY 1");
 
     private final TopicRows format =
             new TopicRows(new TopicFormat(Format.AVRO, Map.of("schema.registry.url", "mock://" + UUID.randomUUID())));
@@ -82,21 +84,40 @@ class BatchedQueriesTest {
                         broker);
             }
 
+            sendRates(tables, broker);
             List<Object> batched = run("batched", 200, tables, partitions, broker);
             assertThat(List.of("t0", "t1", "t2", "t3", "t4", "t5"))
                     .allSatisfy(table -> assertThat(singleRows.get(table)).isLessThan(ROWS * 3 / 4));
+            if (partitions == 1) {
+                assertThat(List.of("t9", "t10"))
+                        .allSatisfy(table -> assertThat(singleRows.get(table)).isLessThan(ROWS * 3 / 4));
+            }
             singleRows.clear();
 
             assertThat(batched).isEqualTo(run("single", 15, tables, partitions, broker));
+            singleRows.remove("rates");
             assertThat(singleRows.values()).containsOnly(ROWS);
         }
+    }
+
+    /** The key 77 has two rows, and 55 has none. */
+    private void sendRates(Tables tables, QueryBroker broker) throws Exception {
+        Table rates =
+                tables.with("rates", "k int, label text, rate bigint", false).table("rates");
+        broker.create("rates", 1);
+        Serializer<Object[]> writer = format.resultRows(rates).serializer();
+        for (long k = -40; k < 42; k++) {
+            Object[] row = {k < 40 ? k : 77L, "label " + k % 5, k == 0 ? null : k};
+            broker.producer.send(new ProducerRecord<>("rates", writer.serialize("rates", row)));
+        }
+        broker.producer.flush();
     }
 
     private void send(Table table, Random random, QueryBroker broker) {
         Serializer<Object[]> writer = format.resultRows(table).serializer();
         for (int i = 0; i < ROWS; i++) {
             Object[] row = {
-                i == 3_000 ? 77L : i == 3_100 ? 1L << 40 : random.nextLong(-40, 40),
+                i == 2_000 ? 55L : i == 3_000 ? 77L : i == 3_100 ? 1L << 40 : random.nextLong(-40, 40),
                 i / 10 == 450 ? (i % 3 == 0 ? Long.MIN_VALUE : Long.MAX_VALUE) : random.nextLong(-3, 3) << 32,
                 BigDecimal.valueOf(random.nextInt(-9, 10) * 111_111_111L, 2),
                 i == 4_000 ? new BigDecimal("9".repeat(25) + ".0001") : BigDecimal.valueOf(random.nextInt(), 4),
