@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,9 +13,6 @@ import org.apache.kafka.connect.source.SourceRecord;
 
 /** An entry of a {@link MirrorOutbox}. */
 sealed interface MirrorChange {
-
-    /** Fewer records don't pay for a block. */
-    int BLOCK_RECORDS_MIN = 16;
 
     /** A larger record gains nothing from a block, and would be copied once more. */
     int RECORD_BYTES_MAX = 4 << 10;
@@ -57,7 +55,7 @@ sealed interface MirrorChange {
     }
 
     private static void endRun(List<Row> run, List<MirrorChange> joined) {
-        if (run.size() < BLOCK_RECORDS_MIN) {
+        if (run.size() < RowBatch.ROWS_MIN) {
             joined.addAll(run);
         } else {
             joined.add(new Rows(

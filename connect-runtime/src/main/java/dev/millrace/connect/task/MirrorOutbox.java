@@ -12,6 +12,7 @@ import dev.millrace.connect.task.MirrorChange.Rows;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -194,7 +195,7 @@ public final class MirrorOutbox implements MirrorOutput {
         }
         long ageMsMax =
                 group != null ? GROUP_MS_MAX : heldRecords() < BACKLOG_RECORDS ? 0 : GroupedPolls.TRANSACTION_MS_MAX;
-        if (changes.size() >= MirrorChange.BLOCK_RECORDS_MIN && delivery.takesBlocks()) {
+        if (changes.size() >= RowBatch.ROWS_MIN && delivery.takesBlocks()) {
             changes = new ArrayDeque<>(MirrorChange.inBlocks(changes));
         }
         try {

@@ -7,6 +7,7 @@ import dev.millrace.connect.whole.OpenStep;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import dev.millrace.rows.contract.batch.RowBatch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts and transforms consumed records, and holds them until the connector accepts them. Task's thread only. */
 final class SinkBatch {
-
-    /** Fewer records don't pay for columns. */
-    private static final int COLUMNAR_RECORDS_MIN = 16;
 
     private final SinkTaskSettings settings;
     private final Transformations<SinkRecord> transformations;
@@ -63,7 +61,7 @@ final class SinkBatch {
     boolean addAsColumns(FetchedBlock consumed) {
         TopicPartition partition = consumed.partition();
         boolean isPlain = size() == 0
-                && consumed.size() >= COLUMNAR_RECORDS_MIN
+                && consumed.size() >= RowBatch.ROWS_MIN
                 && takesColumns()
                 && !corrections.hasFound()
                 && !partition.topic().equals(settings.recovery().replayTopic())

@@ -1,10 +1,12 @@
 package dev.millrace.rows.producer;
 
 import dev.millrace.rows.ClientInternals;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -119,11 +121,29 @@ public final class OpenBatches {
     }
 
     /**
+     * Appends the rows of one partition, within a transaction.
+     *
+     * @param rows in ascending order
+     * @param usualWay sends a record with a callback. It gets the first row of each batch; the last row, which reports the partition's end offset; and
+     *     the block's largest row, which reports the error if rows exceed the topic's limit
+     */
+    public void appendAll(int index, RecordBlock block, int[] rows, Consumer<ProducerRecord<byte[], byte[]>> usualWay) {
+        int largest = Arrays.binarySearch(rows, block.largest());
+        for (int next = 0; next < rows.length; ) {
+            int joined = append(index, block, rows, next, next <= largest ? largest : rows.length - 1);
+            next += joined;
+            if (joined == 0) {
+                usualWay.accept(block.record(rows[next++], index));
+            }
+        }
+    }
+
+    /**
      * Appends some rows of a block without callbacks, and returns their number, which may be 0.
      *
      * @param rows has the wanted rows of the block from the index {@code from} to before {@code to}
      */
-    public int append(int index, RecordBlock block, int[] rows, int from, int to) {
+    private int append(int index, RecordBlock block, int[] rows, int from, int to) {
         Partition partition = partition(block.topic(), index);
         if (partition == null || from == to) {
             return 0;

@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import dev.millrace.rows.consumer.FetchedBlock;
+import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.progress.OffsetMetadata;
@@ -22,9 +23,6 @@ final class InputQueue {
 
     static final long NO_TIMESTAMP = -1;
 
-    /** Fewer records don't pay for a batch. */
-    private static final int RUN_RECORDS_MIN = 16;
-
     /** After each refused batch, twice as many records go one by one, up to this number. */
     private static final int SINGLES_MAX = 1 << 17;
 
@@ -38,7 +36,7 @@ final class InputQueue {
     private int next;
     private int waiting;
     private int singlesLeft;
-    private int singlesAfterRefusal = RUN_RECORDS_MIN;
+    private int singlesAfterRefusal = RowBatch.ROWS_MIN;
 
     /** The records that have bypassed the topic, and that the counters lack. */
     private long bypassed;
@@ -237,17 +235,17 @@ final class InputQueue {
             singlesLeft--;
             return 0;
         }
-        if (!(batch instanceof FetchedBlock block) || Math.min(recordsMax, block.size() - next) < RUN_RECORDS_MIN) {
+        if (!(batch instanceof FetchedBlock block) || Math.min(recordsMax, block.size() - next) < RowBatch.ROWS_MIN) {
             return 0;
         }
         FetchedBlock run = block.subList(next, next + Math.min(recordsMax, block.runEnd(next) - next));
-        RelationBatch rows = run.size() < RUN_RECORDS_MIN ? null : source.prepareAll(run);
+        RelationBatch rows = run.size() < RowBatch.ROWS_MIN ? null : source.prepareAll(run);
         if (rows == null || !process(rows)) {
             singlesLeft = Math.max(run.size(), singlesAfterRefusal);
             singlesAfterRefusal = Math.min(2 * singlesAfterRefusal, SINGLES_MAX);
             return 0;
         }
-        singlesAfterRefusal = Math.max(RUN_RECORDS_MIN, singlesAfterRefusal / 2);
+        singlesAfterRefusal = Math.max(RowBatch.ROWS_MIN, singlesAfterRefusal / 2);
         lastOffset = run.offset(run.size() - 1);
         skip(run.size());
         return run.size();

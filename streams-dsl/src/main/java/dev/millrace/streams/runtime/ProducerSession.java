@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.producer.OpenBatches;
+import dev.millrace.rows.producer.RecordRuns;
 import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
@@ -9,6 +10,7 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.RecordCollector;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,6 +42,7 @@ final class ProducerSession implements RecordCollector, Callback {
 
     private final Producer<byte[], byte[]> producer;
     private final @Nullable OpenBatches batches;
+    private final @Nullable RecordRuns runs;
     private final boolean exactlyOnce;
     private final TransactionTimeout timeout;
     private final FutureTimestamps futureTimestamps;
@@ -64,6 +67,7 @@ final class ProducerSession implements RecordCollector, Callback {
             Counters counters) {
         this.producer = producer;
         this.batches = ClientInternals.areKnown() ? OpenBatches.of(producer) : null;
+        this.runs = batches != null && exactlyOnce ? new RecordRuns(batches, record -> sendAlone(record, this)) : null;
         this.exactlyOnce = exactlyOnce;
         this.timeout = timeout;
         this.futureTimestamps = futureTimestamps;
@@ -160,15 +164,40 @@ final class ProducerSession implements RecordCollector, Callback {
         try {
             begin();
             ProducerRecord<byte[], byte[]> limited = futureTimestamps.limit(record);
-            if (batches == null || batches.append(limited, callback) == null) {
-                producer.send(limited, callback);
+            if (runs != null) {
+                runs.add(limited);
+            } else {
+                sendAlone(limited, callback);
             }
         } catch (KafkaException | IllegalStateException e) {
-            throw new DeliveryException("Can't send to topic '" + record.topic() + "': " + e.getMessage(), e);
+            throw failToSend("topic '" + record.topic() + "'", e);
         }
         sent++;
         counters.produced.increment();
         counters.written.of(record.topic()).increment();
+    }
+
+    private void sendAlone(ProducerRecord<byte[], byte[]> record, Callback callback) {
+        if (batches == null || batches.append(record, callback) == null) {
+            producer.send(record, callback);
+        }
+    }
+
+    /** Passes the records that wait for a block to the producer. */
+    void sendHeld() {
+        if (runs != null && failure.get() == null) {
+            try {
+                runs.endRun();
+            } catch (KafkaException | IllegalStateException e) {
+                throw failToSend("a topic", e);
+            }
+        }
+    }
+
+    /** A block may be half sent, so no commit may follow, even if an operator catches the exception. */
+    private RuntimeException failToSend(String target, RuntimeException cause) {
+        var failed = new DeliveryException("Can't send to " + target + ": " + cause.getMessage(), cause);
+        return runs == null ? failed : Objects.requireNonNullElse(failure.compareAndExchange(null, failed), failed);
     }
 
     @Override
@@ -214,6 +243,7 @@ final class ProducerSession implements RecordCollector, Callback {
      *     (KIP-447)
      */
     void commitTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        sendHeld();
         checkDelivered();
         try {
             begin();
@@ -237,11 +267,13 @@ final class ProducerSession implements RecordCollector, Callback {
 
     /** Waits until the brokers have answered for all sent records. A commit finds the failures. */
     void awaitSent() {
+        sendHeld();
         producer.flush();
     }
 
     /** Waits until all sent records are acknowledged. */
     void flush() {
+        sendHeld();
         try {
             do {
                 producer.flush();

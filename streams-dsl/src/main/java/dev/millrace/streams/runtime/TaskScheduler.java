@@ -64,6 +64,7 @@ final class TaskScheduler {
         advanceSteps(session);
         maybeCommit(session);
         advanceSteps(session);
+        session.sendHeld();
         if (mayProcess && !tasks.hasOpenCalls()) {
             workLeft |= tasks.commitRequested(); // Released results may need several commits.
         }

@@ -3,7 +3,6 @@ package dev.millrace.connect.worker.client;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.producer.OpenBatches;
 import dev.millrace.rows.producer.RecordBlock;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -100,21 +99,10 @@ final class BatchProducer extends SourceProducer implements RecordBlock.Sender {
         }
     }
 
-    /**
-     * Sends the rows of one partition. The last row and the block's largest row are sent as single records, to get callbacks. The last one reports
-     * the partition's end offset, and the largest one reports the error if rows exceed the topic's limit.
-     */
     private void send(RecordBlock block, int[] rows, int partition, Callback callback) {
-
-        int largest = Arrays.binarySearch(rows, block.largest());
-        for (int next = 0; next < rows.length; ) {
-            int end = next <= largest ? largest : rows.length - 1;
-            int joined = batches.append(partition, block, rows, next, end);
-            next += joined;
-            if (joined == 0) {
-                var unused = super.append(block.record(rows[next++], partition), callback);
-            }
-        }
+        batches.appendAll(partition, block, rows, record -> {
+            var unused = super.append(record, callback);
+        });
     }
 
     private Future<RecordMetadata> sendInTurn(

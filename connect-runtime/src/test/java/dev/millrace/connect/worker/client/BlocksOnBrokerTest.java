@@ -10,7 +10,9 @@ import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.contract.batch.VectorType;
+import dev.millrace.rows.producer.OpenBatches;
 import dev.millrace.rows.producer.RecordBlock;
+import dev.millrace.rows.producer.RecordRuns;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -28,8 +32,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -92,6 +98,62 @@ class BlocksOnBrokerTest {
         assertThat(read(ours, "read_committed", false))
                 .hasSizeGreaterThan(2_000)
                 .isEqualTo(read(kafkas, "read_committed", false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000_000, 5_000})
+    void runs_are_written_as_their_records_are_though_the_sender_reuses_its_arrays(int limit) throws Exception {
+        String ours = topic("runs" + limit, limit);
+        String kafkas = topic("singles" + limit, limit);
+        List<Future<RecordMetadata>> singles = new ArrayList<>();
+        try (var producer = ClientFactory.producer(settings(ours, "lz4"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var runs = new RecordRuns(
+                    new OpenBatches((KafkaProducer<byte[], byte[]>) producer),
+                    record -> singles.add(producer.send(record)));
+            sendRuns(ours, runs::add);
+            runs.endRun();
+            sendRuns(kafkas, record -> {
+                var unused = producer.send(record);
+            });
+            end(producer, true);
+        }
+
+        List<String> written = read(ours, "read_committed", false);
+        assertThat(written).isEqualTo(read(kafkas, "read_committed", false));
+        assertThat(singles).hasSizeLessThan(written.size() / 2);
+    }
+
+    /** Each run differs from the one before in one way. */
+    private static void sendRuns(String topic, Consumer<ProducerRecord<byte[], byte[]>> sender) {
+        var random = new Random(1);
+        byte[] value = new byte[20];
+        byte[] header = {0};
+        int partition = 0;
+        long timestamp = 1;
+        boolean hasKey = true;
+        for (int run = 0; run < 24; run++) {
+            switch (run % 6) {
+                case 0 -> header[0]++;
+                case 1 -> partition = (partition + 1) % PARTITIONS;
+                case 2 -> timestamp++;
+                case 3 -> hasKey = !hasKey;
+                default ->
+                    sender.accept(new ProducerRecord<>(
+                            topic, partition, timestamp, value, run % 6 == 4 ? null : new byte[2_000]));
+            }
+            for (int left = random.nextInt(700); left > 0; left--) {
+                random.nextBytes(value);
+                sender.accept(new ProducerRecord<>(
+                        topic,
+                        partition,
+                        timestamp,
+                        hasKey ? value : null,
+                        value,
+                        List.of(new RecordHeader("h", header))));
+            }
+        }
     }
 
     @Test

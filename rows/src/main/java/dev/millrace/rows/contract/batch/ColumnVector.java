@@ -192,6 +192,11 @@ public final class ColumnVector {
         setRange(row, usedBytes, length);
     }
 
+    /** Lets new values overwrite the bytes of all rows. No slice may be in use. */
+    public void clear() {
+        usedBytes = 0;
+    }
+
     /** Takes the array of all values that {@link #setRange} names, without a copy. */
     public void share(byte[] array) {
         bytes = array;

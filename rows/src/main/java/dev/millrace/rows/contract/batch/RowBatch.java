@@ -6,6 +6,9 @@ import java.util.stream.IntStream;
 
 /** Rows as columns of primitives. To add a row, set each column at {@link #nextRow}, and call {@link #keepRow}. One thread at a time. */
 public final class RowBatch {
+    /** Fewer rows don't pay for a batch or a block. */
+    public static final int ROWS_MIN = 16;
+
     private final ColumnVector[] columns;
     private int capacity;
     private int size;
