@@ -192,7 +192,7 @@ public final class DiskStorage implements TableStorage {
     private RocksStorage openRocks() {
         RocksOptions options = budget.acquireRocks();
         try {
-            var opened = new RocksStorage(folder.resolve(ROCKSDB), options, budget.recentKeys());
+            var opened = new RocksStorage(folder.resolve(ROCKSDB), options, budget);
             rows = opened;
             return opened;
         } catch (StorageFailure e) {

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the memory for the stores of one or several instances: half for changed and cached rows, an eighth for small tables, and the rest for RocksDB. The
+ * Divides the memory for the stores of one or several instances: half for changed and cached rows, an eighth for small tables and filters of keys, and the rest for RocksDB. The
  * first two are on the heap, and shrink with a small one. Any thread.
  */
 public final class MemoryBudget {
@@ -22,6 +22,7 @@ public final class MemoryBudget {
     private @Nullable RocksOptions rocks;
     private @Nullable RecentKeys recentKeys;
     private int databases;
+    private long filterBytes;
 
     public MemoryBudget(long totalBytes, long heapBytesMax) {
         this.totalBytes = totalBytes;
@@ -41,8 +42,19 @@ public final class MemoryBudget {
         snapshotBytes.addAndGet(difference);
     }
 
-    boolean snapshotsFit() {
-        return snapshotBytes.get() <= rowBytesMax / 4;
+    synchronized boolean snapshotsFit() {
+        return snapshotBytes.get() + filterBytes <= rowBytesMax / 4;
+    }
+
+    /** Reserves memory for {@link WrittenKeys}, out of the share of small tables. Returns false if that has no room. */
+    synchronized boolean acquireFilter(long bytes) {
+        boolean fits = snapshotBytes.get() + filterBytes + bytes <= rowBytesMax / 4;
+        filterBytes += fits ? bytes : 0;
+        return fits;
+    }
+
+    synchronized void releaseFilter(long bytes) {
+        filterBytes -= bytes;
     }
 
     synchronized RocksOptions acquireRocks() {

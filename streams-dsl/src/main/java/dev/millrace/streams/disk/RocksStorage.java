@@ -54,6 +54,7 @@ final class RocksStorage implements TableStorage {
     private final RocksDB database;
     private final MetadataBlocks metadata;
     private final RecentKeys recentKeys;
+    private final WrittenKeys writtenKeys;
     private final Path incoming;
     private final ReadOptions caching;
     private final ReadOptions notCaching;
@@ -69,8 +70,12 @@ final class RocksStorage implements TableStorage {
     private boolean scanned;
     private boolean keepsFewRuns;
 
-    RocksStorage(Path folder, RocksOptions shared, RecentKeys recentKeys) {
-        this.recentKeys = recentKeys;
+    RocksStorage(Path folder, RocksOptions shared, MemoryBudget budget) {
+        this.recentKeys = budget.recentKeys();
+        this.writtenKeys = new WrittenKeys(budget);
+        if (!Files.notExists(folder)) {
+            writtenKeys.abandon();
+        }
         this.incoming = folder.resolve("incoming");
         try {
             // After a crash it may be a second link to a file of the database, which a new write would overwrite.
@@ -104,6 +109,9 @@ final class RocksStorage implements TableStorage {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
+        if (!writtenKeys.mayContain(key)) {
+            return null;
+        }
         try {
             if (key.length > BUFFERED_KEY_BYTES_MAX) {
                 return database.get(rowKey(key));
@@ -210,6 +218,7 @@ final class RocksStorage implements TableStorage {
         try (var file = new SortedFile(incoming, fileOptions)) {
             file.add(CHECKPOINT_KEY, checkpoint.toBytes());
             for (ByteRow row : changes) {
+                writtenKeys.add(row.key());
                 file.add(rowKey(row.key()), row.value());
             }
             file.finish();
@@ -219,12 +228,13 @@ final class RocksStorage implements TableStorage {
         }
     }
 
-    private static void add(List<ByteRow> changes, Checkpoint checkpoint, WriteBatch batch) throws RocksDBException {
+    private void add(List<ByteRow> changes, Checkpoint checkpoint, WriteBatch batch) throws RocksDBException {
         batch.put(CHECKPOINT_KEY, checkpoint.toBytes());
         for (ByteRow row : changes) {
             if (row.value() == null) {
                 batch.delete(rowKey(row.key()));
             } else {
+                writtenKeys.add(row.key());
                 batch.put(rowKey(row.key()), row.value());
             }
         }
@@ -233,6 +243,7 @@ final class RocksStorage implements TableStorage {
     @Override
     public void close() {
         List.copyOf(scans).forEach(Scan::close);
+        writtenKeys.abandon();
         metadata.close();
         caching.close();
         notCaching.close();

@@ -82,7 +82,7 @@ final class LocalTables {
         }
         for (LocalTable table : closing) {
             Utils.closeQuietly(table.storage, "a table of task " + slot.id);
-            table.rows.dropRestored();
+            table.rows.dropPacked();
         }
     }
 
@@ -150,8 +150,13 @@ final class LocalTables {
         unloggedAtMs = clock.nowMs();
     }
 
-    /** Empties the largest tables until a quarter of the memory is free. */
+    /** Frees a quarter of the memory. Large sets of changes go first, so that a load keeps its caches; then the largest tables are emptied. */
     private void evict() {
+        for (LocalTable table : tables) {
+            if (table.rows.packedBytes() > directory.budget().rowBytesPerThread() / 8) {
+                table.checkpoint(System.currentTimeMillis(), false);
+            }
+        }
         var sizes = new HashMap<LocalTable, Long>();
         tables.forEach(table -> sizes.put(table, table.rows.memoryBytes()));
         long excess = memoryBytes() - directory.budget().rowBytesPerThread() / 4 * 3;

@@ -28,6 +28,7 @@ final class IdentifyOperator extends StatefulOperator {
 
     @Override
     void onChange(@Nullable Object[] row, long weight, long timestampMs) {
+        maybeLogNewKeys();
         byte[] hash = Arrays.copyOf(digest.digest(StoredRows.toBytes(row)), HASH_BYTES);
         StoreEntry.Plain entry = store.entry(hash, StoreEntry.Plain::new);
         long before = entry.number(0);

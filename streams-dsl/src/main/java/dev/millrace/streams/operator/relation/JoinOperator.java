@@ -85,6 +85,7 @@ final class JoinOperator extends StatefulOperator {
 
         @Override
         void onChange(@Nullable Object[] row, long weight, long timestampMs) {
+            maybeLogNewKeys();
             partners = 0;
             if (input.canMatch(row) && !join(row, weight, timestampMs)) {
                 return;

@@ -148,12 +148,12 @@ final class RowBag extends StoreEntry {
         }
     }
 
-    /** Reads the table only for a row that no scan has found, in a bag that had entries for its rows at the last flush. */
+    /** Reads the table only for a row that no scan has found, in a bag whose rows may have left the memory. */
     private Member entryOf(Member row) {
         byte[] rowKey = Member.concat(key, row.id);
         Function<byte @Nullable [], Member> reader =
                 stored -> stored == null ? row.withoutCopies() : Member.read(row.id, new BinaryInput(stored, 0));
-        return row.copies == 0 && inChangelog && inline.length == 0
+        return row.copies == 0 && (inChangelog || store.hasLoggedEarly()) && inline.length == 0
                 ? store.entry(rowKey, reader)
                 : store.entry(rowKey, any -> inline.length == 0 ? row.toBytes() : null, reader);
     }

@@ -44,6 +44,9 @@ final class RowStore implements RestorableStore, TableOwner {
     /** More than this between two flushes goes to the disk. No commit can split the results of one record, which may have millions of partners. */
     private static final long PUT_BYTES_MAX = 64 << 20;
 
+    /** So few entries rarely outlive a collection of the young generation. */
+    private static final int NEW_ENTRIES_MAX = 1024;
+
     record Due(long deadlineMs, long part, byte[] key, byte[] value) {}
 
     private final StoreSetup setup;
@@ -54,6 +57,12 @@ final class RowStore implements RestorableStore, TableOwner {
     private Map<ByteKey, StoreEntry> cache = new HashMap<>();
     private long cachedBytes;
     private long putBytes;
+
+    /** The first entries of each list, which {@link #logNewKeys} has left to the flush. */
+    private int keptUnwritten;
+
+    private int keptUnlogged;
+    private boolean hasLoggedEarly;
 
     /** No entry has an earlier deadline. */
     private long firstDeadlineMs = Long.MIN_VALUE;
@@ -183,38 +192,79 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     private void write() {
-        for (StoreEntry entry : unwritten) {
-            byte[] value = entry.expired ? null : entry.toBytes();
-            if (value != null || entry.inChangelog || entry.written != null) {
-                table.put(entry.key, value);
-            }
-            resize(entry, value == null ? 0 : value.length);
-            entry.written = value;
-            entry.unwritten = false;
-            if (!entry.unlogged) {
-                entry.unlogged = true;
-                unlogged.add(entry);
+        unwritten.forEach(this::write);
+        unwritten.clear();
+        keptUnwritten = 0;
+    }
+
+    private void write(StoreEntry entry) {
+        byte[] value = entry.expired ? null : entry.toBytes();
+        if (value != null || entry.inChangelog || entry.written != null) {
+            table.put(entry.key, value);
+        }
+        resize(entry, value == null ? 0 : value.length);
+        entry.written = value;
+        entry.unwritten = false;
+        if (!entry.unlogged) {
+            entry.unlogged = true;
+            unlogged.add(entry);
+        }
+    }
+
+    private void log(StoreEntry entry, long nowMs) {
+        if (entry.written != null || entry.inChangelog) {
+            setup.changelog().append(entry.key, entry.written, nowMs);
+        }
+        entry.inChangelog = entry.written != null;
+        entry.written = null;
+        entry.unlogged = false;
+        if (!entry.inChangelog || !entry.recurs()) {
+            cache.remove(new ByteKey(entry.key));
+            cachedBytes -= entry.heapBytes;
+        }
+    }
+
+    boolean hasManyNewChanges() {
+        return unwritten.size() - keptUnwritten + unlogged.size() - keptUnlogged >= NEW_ENTRIES_MAX;
+    }
+
+    /**
+     * Flushes only the new keys that are unlikely to recur, so that the rows of a load don't pile up as objects. If such a key changes again, it
+     * waits for the flush like any other.
+     */
+    void logNewKeys(long nowMs) {
+        keptUnwritten = takeNewKeys(unwritten, keptUnwritten, this::write);
+        keptUnlogged = takeNewKeys(unlogged, keptUnlogged, entry -> log(entry, nowMs));
+        hasLoggedEarly = true;
+    }
+
+    /** Moves such entries from an index on out of a list, and returns its new size. */
+    private static int takeNewKeys(List<StoreEntry> entries, int from, Consumer<StoreEntry> taker) {
+        int kept = from;
+        for (int at = from; at < entries.size(); at++) {
+            StoreEntry entry = entries.get(at);
+            if (entry.inChangelog || entry.recurs()) {
+                entries.set(kept++, entry);
+            } else {
+                taker.accept(entry);
             }
         }
-        unwritten.clear();
+        entries.subList(kept, entries.size()).clear();
+        return kept;
+    }
+
+    /** Returns whether the table may have keys that are newer than the last flush, and have no entry. */
+    boolean hasLoggedEarly() {
+        return hasLoggedEarly;
     }
 
     void flush(long nowMs) {
         putBytes = 0;
         write();
-        for (StoreEntry entry : unlogged) {
-            if (entry.written != null || entry.inChangelog) {
-                setup.changelog().append(entry.key, entry.written, nowMs);
-            }
-            entry.inChangelog = entry.written != null;
-            entry.written = null;
-            entry.unlogged = false;
-            if (!entry.inChangelog || !entry.recurs()) {
-                cache.remove(new ByteKey(entry.key));
-                cachedBytes -= entry.heapBytes;
-            }
-        }
+        unlogged.forEach(entry -> log(entry, nowMs));
         unlogged.clear();
+        keptUnlogged = 0;
+        hasLoggedEarly = false;
         if (cachedBytes > CACHED_BYTES_MAX) {
             evict();
         }

@@ -86,6 +86,13 @@ abstract class StatefulOperator extends RelationOperator {
         return true;
     }
 
+    /** Keeps a load from filling the heap. The operator must hold no entry. Keys that expire wait, since many are gone by the commit. */
+    final void maybeLogNewKeys() {
+        if (!expires && store.hasManyNewChanges()) {
+            store.logNewKeys(context.wallClockMs());
+        }
+    }
+
     /** Called for each entry whose deadline has passed, before it is deleted. */
     void onDue(RowStore.Due entry) {}
 

@@ -20,6 +20,14 @@ public record ByteKey(byte[] bytes) implements Comparable<ByteKey> {
         return hash(bytes);
     }
 
+    /** Returns a hash of which any bits may choose a bucket. It ends with the mixing steps of SplitMix64. */
+    public static long spreadHash(byte[] bytes) {
+        long mixed = hash(bytes) * 0x9E3779B97F4A7C15L;
+        mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
+        return mixed ^ (mixed >>> 31);
+    }
+
     static int hash(byte[] bytes) {
         if (bytes.length >= LONG_KEY_BYTES) {
             var checksum = new CRC32C();

@@ -29,6 +29,9 @@ public final class ByteTable {
     /** Rows from the changelog. They have no slots until the table is used, and a checkpoint before that writes them as they are. */
     private PackedRows restored = new PackedRows();
 
+    /** Has all changes of an owner with a cache, in place of the slots, until a scan needs them in order. */
+    private @Nullable PackedChanges packed;
+
     /** Older than {@link #restored}, and newer than the storage. */
     private @Nullable DetachedWrite detached;
 
@@ -85,6 +88,10 @@ public final class ByteTable {
     }
 
     public synchronized byte @Nullable [] get(byte[] key) {
+        if (packed != null) {
+            ByteRow change = packed.get(key);
+            return change != null ? change.value() : storage.get(key);
+        }
         unpack();
         var probe = new Slot(key);
         Slot slot = slots.get(probe);
@@ -109,7 +116,17 @@ public final class ByteTable {
 
     /** Sets the value of a key. Null deletes it. */
     public synchronized void put(byte[] key, byte @Nullable [] value) {
-        unpack();
+        awaitDetached();
+        if (!cachesReads && !isInUse() && restored.size() == 0) {
+            packed = new PackedChanges();
+        }
+        if (packed == null || !packed.put(key, value)) {
+            unpack();
+            putSlot(key, value);
+        }
+    }
+
+    private void putSlot(byte[] key, byte @Nullable [] value) {
         var probe = new Slot(key);
         Slot slot = slots.putIfAbsent(probe, probe);
         if (slot == null) {
@@ -138,12 +155,19 @@ public final class ByteTable {
 
     private void unpack() {
         awaitDetached();
-        PackedRows rows = restored;
-        if (rows.size() > 0) {
-            restored = new PackedRows();
-            rows.unsorted().forEach(row -> put(row.key(), row.value()));
+        if (packed != null || restored.size() > 0) {
+            PackedRows rows = takePacked();
+            rows.unsorted().forEach(row -> putSlot(row.key(), row.value()));
             rows.release();
         }
+    }
+
+    /** Removes the rows that have no slots. A table never has both kinds of them. */
+    private PackedRows takePacked() {
+        PackedRows rows = packed != null ? packed.rows : restored;
+        packed = null;
+        restored = new PackedRows();
+        return rows;
     }
 
     public synchronized Cursor scan(KeyRange range, boolean forward) {
@@ -204,6 +228,7 @@ public final class ByteTable {
     /** Returns an estimate of the memory that changes and cached rows take, including the owner's. The task's thread only. */
     public synchronized long memoryBytes() {
         return slotBytes
+                + packedBytes()
                 + restored.memoryBytes()
                 + (detached == null ? 0 : detached.memoryBytes())
                 + residentBytes
@@ -247,6 +272,11 @@ public final class ByteTable {
         }
     }
 
+    /** Returns the memory of packed changes, which any checkpoint frees. It includes room for their slots, which a scan may need at any time. */
+    public synchronized long packedBytes() {
+        return packed == null ? 0 : packed.rows.memoryBytes() + (long) SLOT_BYTES * packed.keys();
+    }
+
     /** Returns the memory of the restored rows that no checkpoint has taken. */
     public synchronized long restoredBytes() {
         return restored.memoryBytes();
@@ -265,14 +295,13 @@ public final class ByteTable {
         }
     }
 
-    /** Frees the memory of restored rows that no checkpoint has taken. The storage must be closed. */
-    public synchronized void dropRestored() {
-        restored.release();
-        restored = new PackedRows();
+    /** Frees the memory of packed rows that no checkpoint has taken. The storage must be closed. */
+    public synchronized void dropPacked() {
+        takePacked().release();
     }
 
     private boolean isInUse() {
-        return !slots.isEmpty() || sorted != null;
+        return packed != null || !slots.isEmpty() || sorted != null;
     }
 
     private Checkpoint prepare(Uuid topicId, long offset, long nowMs) {
@@ -281,8 +310,7 @@ public final class ByteTable {
 
     private synchronized void write(Checkpoint checkpoint, boolean evict) {
         awaitDetached();
-        PackedRows rows = restored;
-        restored = new PackedRows();
+        PackedRows rows = takePacked();
         for (Slot slot : changed) {
             boolean withoutEffect = slot.value == null && Boolean.FALSE.equals(slot.stored);
             if (!withoutEffect) {

@@ -23,7 +23,7 @@ final class PackedRows {
     private static final int DELETED = -1;
 
     private static final int POSITION_BITS = Integer.numberOfTrailingZeros(Pages.FULL_BYTES);
-    private static final int ADDRESS_BITS = 36;
+    static final int ADDRESS_BITS = 36;
     private static final int PAGES_MAX = 1 << (ADDRESS_BITS - POSITION_BITS);
     private static final int ROWS_MAX = 1 << 30;
     private static final int FIRST_PAGE_BYTES = 1024;
@@ -38,17 +38,19 @@ final class PackedRows {
     private long pageBytes;
     private int count;
 
-    /** Adds a change. A null value is a deletion. */
-    void add(byte[] key, byte @Nullable [] value) {
+    /** Adds a change, and returns its address. A null value is a deletion. */
+    long add(byte[] key, byte @Nullable [] value) {
         int bytes = LENGTHS_BYTES + key.length + (value == null ? 0 : value.length);
         if (last.remaining() < bytes) {
             addPage(bytes);
         }
+        long address = (long) (pages.size() - 1) << POSITION_BITS | last.position();
         last.putInt(key.length).putInt(value == null ? DELETED : value.length).put(key);
         if (value != null) {
             last.put(value);
         }
         count++;
+        return address;
     }
 
     /** Pages grow with the rows, so that a small table has a small one. A longer row has a page of its own. */
@@ -115,7 +117,7 @@ final class PackedRows {
             int at = 0;
             while (at < page.position()) {
                 addresses[index++] = (long) number << POSITION_BITS | at;
-                at += LENGTHS_BYTES + keyLength(page, at) + Math.max(0, valueLength(page, at));
+                at += rowBytes(page, at);
             }
         }
         return addresses;
@@ -136,7 +138,8 @@ final class PackedRows {
         };
     }
 
-    private ByteRow rowAt(long entry) {
+    /** Copies the row whose address is in the low bits of an entry. */
+    ByteRow rowAt(long entry) {
         ByteBuffer page = pageOf(entry);
         int at = positionOf(entry);
         byte[] key = new byte[keyLength(page, at)];
@@ -147,6 +150,11 @@ final class PackedRows {
         byte[] value = new byte[valueLength(page, at)];
         page.get(at + LENGTHS_BYTES + key.length, value);
         return new ByteRow(key, value);
+    }
+
+    /** Returns a row's part of {@link #memoryBytes}. */
+    int bytesAt(long entry) {
+        return Long.BYTES + rowBytes(pageOf(entry), positionOf(entry));
     }
 
     /** Entries whose keys are equal in the first bytes. */
@@ -195,6 +203,10 @@ final class PackedRows {
 
     private static long addressOf(long entry) {
         return entry & ((1L << ADDRESS_BITS) - 1);
+    }
+
+    private static int rowBytes(ByteBuffer page, int at) {
+        return LENGTHS_BYTES + keyLength(page, at) + Math.max(0, valueLength(page, at));
     }
 
     private static int keyLength(ByteBuffer page, int at) {

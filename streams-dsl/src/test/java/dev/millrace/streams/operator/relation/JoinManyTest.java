@@ -80,6 +80,33 @@ class JoinManyTest {
         }
     }
 
+    @Test
+    void rows_that_are_logged_before_their_commit_can_change_within_it() {
+        var random = new Random(1);
+        var people = new HashMap<Long, Person>();
+        var shops = new HashMap<Long, Shop>();
+        var pairs = new HashMap<String, String>();
+        try (var driver = new TopologyDriver(topology(true))) {
+            driver.commitWhenTold();
+            var toPeople = driver.createInputTopic("people", Long.class, Person.class);
+            var toShops = driver.createInputTopic("shops", Long.class, Shop.class);
+            var results = driver.createOutputTopic("pairs", String.class, String.class);
+            for (long shop = 0; shop < 3; shop++) {
+                for (int change = 0; change < 4_000; change++) {
+                    long id = random.nextInt(5_000);
+                    Person next = random.nextInt(9) == 0 ? null : new Person(random.nextInt(3), "n" + change);
+                    toPeople.pipeInput(id, people.compute(id, (key, old) -> next));
+                }
+                driver.commit();
+                driver.crash();
+                toShops.pipeInput(shop, shops.computeIfAbsent(shop, city -> new Shop(city, "s")));
+                driver.commit();
+                results.readKeyValuesToList().forEach(result -> pairs.compute(result.key, (key, old) -> result.value));
+                assertThat(pairs).isEqualTo(pairsOf(people, shops));
+            }
+        }
+    }
+
     private static Map<String, String> pairsOf(Map<Long, Person> people, Map<Long, Shop> shops) {
         var pairs = new HashMap<String, String>();
         people.forEach((left, person) -> shops.forEach((right, shop) -> {
