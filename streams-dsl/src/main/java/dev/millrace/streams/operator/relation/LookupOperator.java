@@ -83,14 +83,15 @@ final class LookupOperator extends RelationOperator {
         for (int at = 0; at < batch.size(); at++) {
             batch.copyRow(at, keys, row);
             RowBag partners = left.canMatch(row) ? bag(index, row, left.keys()) : null;
-            if (partners != null && partners.size() == 1) {
+            // Rows with one key share an inline partner. Any other would be copied for each of them.
+            if (partners != null && partners.size() == 1 && partners.isInline()) {
                 @Nullable
                 Object[] partner =
                         Objects.requireNonNull(partners.first(Bytes.EMPTY)).row();
                 for (int column = 0; column < joined.length; column++) {
                     joined[column][at] = partner[column];
                 }
-            } else if ((partners != null && partners.size() > 1) || left.alone() != JoinInput.Alone.UNMATCHED) {
+            } else if ((partners != null && partners.size() > 0) || left.alone() != JoinInput.Alone.UNMATCHED) {
                 return false;
             }
         }
