@@ -17,8 +17,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
@@ -148,6 +150,31 @@ class FileSinksTest {
         task.put(List.of(Worker.record(3, "y", struct("b", "int32", 4)), Worker.record(4, "z", null)));
         task.stop();
         assertThat(read(format)).containsExactly("{'key':'x','a':2,'b':null}", "{'key':'y','a':null,'b':4}");
+    }
+
+    @Test
+    void a_table_keeps_its_columns_apart_when_runs_of_two_schemas_alternate() throws Exception {
+        Schema key = SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).build();
+        Schema idFirst = SchemaBuilder.struct()
+                .field("id", Schema.INT32_SCHEMA)
+                .field("a", Schema.INT32_SCHEMA)
+                .build();
+        Schema idLast = SchemaBuilder.struct()
+                .field("a", Schema.INT32_SCHEMA)
+                .field("id", Schema.INT32_SCHEMA)
+                .build();
+        SinkTask task = worker.start(new ParquetSinkConnector(), folder, "table.topics", "rows");
+        for (int id = 1; id < 9; id++) {
+            Struct row =
+                    new Struct(id / 3 == 1 ? idLast : idFirst).put("id", id).put("a", -id);
+            task.put(List.of(new SinkRecord("rows", 0, key, new Struct(key).put("id", id), row.schema(), row, id)));
+        }
+        task.stop();
+
+        assertThat(read(Format.PARQUET))
+                .isEqualTo(IntStream.range(1, 9)
+                        .mapToObj(id -> "{'id':" + id + ",'a':" + -id + "}")
+                        .toList());
     }
 
     @Test

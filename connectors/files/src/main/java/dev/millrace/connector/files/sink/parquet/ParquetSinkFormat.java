@@ -228,7 +228,7 @@ public final class ParquetSinkFormat implements SinkFormat {
         /** Returns whether a struct is a row of the layout as it is, as nearly all are. */
         @SuppressWarnings("ReferenceEquality")
         private boolean hasLayout(Struct struct, RecordColumns columns) {
-            return struct.schema() == fitting && columns.isWholeValue();
+            return struct.schema() == fitting && columns.haveOnlyValueFields();
         }
 
         private boolean isWhole(Struct struct, RecordColumns columns) {

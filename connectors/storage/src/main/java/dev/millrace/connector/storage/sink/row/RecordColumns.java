@@ -9,6 +9,7 @@ import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.type.ValueType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ public final class RecordColumns {
     }
 
     private final List<Part> parts = new ArrayList<>();
+    private final List<KeyPart> keyColumns = new ArrayList<>();
     private final List<String> partNames;
     private final List<String> valueFields;
     private final boolean flattens;
@@ -66,6 +68,7 @@ public final class RecordColumns {
         }
 
         var columns = new RecordColumns(partNames, valueFields, flattens, leftOut);
+        columns.keyColumns.addAll(lacking);
         columns.parts.add(0, (record, row) -> {
             for (KeyPart part : lacking) {
                 if (part.path().isEmpty()) {
@@ -232,8 +235,13 @@ public final class RecordColumns {
 
     /** Returns whether the columns are the fields of the value, and nothing else. */
     public boolean isWholeValue() {
-        return parts.size() == 1
-                && partNames.get(0).equals("value")
+        return parts.size() == 1 && haveOnlyValueFields();
+    }
+
+    /** Returns the same, and also true for a table whose key adds no column. */
+    public boolean haveOnlyValueFields() {
+        return keyColumns.isEmpty()
+                && Collections.frequency(partNames, "value") == partNames.size()
                 && valueFields.isEmpty()
                 && !flattens
                 && leftOut.isEmpty();
