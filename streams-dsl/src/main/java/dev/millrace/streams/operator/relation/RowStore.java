@@ -58,7 +58,7 @@ final class RowStore implements RestorableStore, TableOwner {
     private long cachedBytes;
     private long putBytes;
 
-    /** The first entries of each list, which {@link #logNewKeys} has left to the flush. */
+    /** The number of entries at the start of each list that {@link #logNewKeys} has left to the flush. */
     private int keptUnwritten;
 
     private int keptUnlogged;
@@ -238,7 +238,7 @@ final class RowStore implements RestorableStore, TableOwner {
         hasLoggedEarly = true;
     }
 
-    /** Moves such entries from an index on out of a list, and returns its new size. */
+    /** Removes the new keys that don't recur from a list, beginning at an index. Returns the list's new size. */
     private static int takeNewKeys(List<StoreEntry> entries, int from, Consumer<StoreEntry> taker) {
         int kept = from;
         for (int at = from; at < entries.size(); at++) {

@@ -162,7 +162,7 @@ public final class ByteTable {
         }
     }
 
-    /** Removes the rows that have no slots. A table never has both kinds of them. */
+    /** Removes and returns the packed changes, or else the restored rows. A table never has both. */
     private PackedRows takePacked() {
         PackedRows rows = packed != null ? packed.rows : restored;
         packed = null;

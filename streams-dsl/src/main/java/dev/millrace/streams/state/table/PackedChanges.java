@@ -34,7 +34,7 @@ final class PackedChanges {
         return buckets[bucket] == 0 ? null : rows.rowAt(buckets[bucket]);
     }
 
-    /** Returns false, and changes nothing, if this form no longer suits: too many keys collide, or replaced rows take half of the memory. */
+    /** Returns false, and changes nothing, if too many keys collide, or if replaced rows take half of the memory. */
     boolean put(byte[] key, byte @Nullable [] value) {
         long hash = hash(key);
         int bucket = find(key, hash, PROBES_MAX);

@@ -238,7 +238,7 @@ public final class RecordColumns {
         return parts.size() == 1 && haveOnlyValueFields();
     }
 
-    /** Returns the same, and also true for a table whose key adds no column. */
+    /** Returns whether all columns are fields of the value. Unlike {@link #isWholeValue}, this includes a table whose key adds no column. */
     public boolean haveOnlyValueFields() {
         return keyColumns.isEmpty()
                 && Collections.frequency(partNames, "value") == partNames.size()
