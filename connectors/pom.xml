@@ -20,6 +20,7 @@
     <module>elasticsearch</module>
     <module>files</module>
     <module>jdbc</module>
+    <module>parquet</module>
     <module>round-trip</module>
     <module>social</module>
     <module>storage</module>

@@ -40,11 +40,9 @@
       <artifactId>connect-json</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Apache Parquet, with stubs for the classes of Hadoop that it names. -->
     <dependency>
-      <groupId>blue.strategic.parquet</groupId>
-      <artifactId>parquet-floor</artifactId>
-      <version>${parquet-floor.version}</version>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-parquet</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -96,6 +94,7 @@
                   <includes>
                     <include>dev.millrace:millrace-connector-storage</include>
                     <include>dev.millrace:millrace-rows</include>
+                    <include>dev.millrace:millrace-connector-parquet</include>
                     <include>dev.millrace:millrace-connector-support</include>
                   </includes>
                 </bannedDependencies>

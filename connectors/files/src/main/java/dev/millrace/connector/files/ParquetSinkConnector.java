@@ -1,7 +1,7 @@
 package dev.millrace.connector.files;
 
-import dev.millrace.connector.files.sink.parquet.ParquetDecoder;
-import dev.millrace.connector.files.sink.parquet.ParquetSinkFormat;
+import dev.millrace.connector.parquet.sink.ParquetDecoder;
+import dev.millrace.connector.parquet.sink.ParquetSinkFormat;
 import dev.millrace.connector.storage.sink.FileSinkConnector;
 import dev.millrace.connector.storage.sink.FileSinkTask;
 import dev.millrace.connector.storage.sink.SinkFormat;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.files;
 
-import dev.millrace.connector.files.source.parquet.ParquetSourceFormat;
+import dev.millrace.connector.parquet.source.ParquetSourceFormat;
 import dev.millrace.connector.storage.source.FileSourceConnector;
 import dev.millrace.connector.storage.source.FileSourceTask;
 import dev.millrace.connector.storage.source.format.SourceFormat;

@@ -1,8 +1,8 @@
 package dev.millrace.connector.files.confluent;
 
 import dev.millrace.connector.files.sink.json.JsonLinesDecoder;
-import dev.millrace.connector.files.sink.parquet.ParquetDecoder;
-import dev.millrace.connector.files.sink.parquet.ParquetSinkFormat;
+import dev.millrace.connector.parquet.sink.ParquetDecoder;
+import dev.millrace.connector.parquet.sink.ParquetSinkFormat;
 import dev.millrace.connector.storage.sink.FileSinkConnector;
 import dev.millrace.connector.storage.sink.FileSinkTask;
 import dev.millrace.connector.storage.sink.SinkFormat;

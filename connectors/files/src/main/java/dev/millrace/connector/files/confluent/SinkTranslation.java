@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.confluent;
 
-import dev.millrace.connector.files.sink.parquet.ParquetSinkFormat;
+import dev.millrace.connector.parquet.sink.ParquetSinkFormat;
 import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.support.ForeignSettings;

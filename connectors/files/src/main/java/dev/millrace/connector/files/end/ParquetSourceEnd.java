@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.end;
 
-import dev.millrace.connector.files.source.parquet.ParquetSourceFormat;
+import dev.millrace.connector.parquet.source.ParquetSourceFormat;
 import dev.millrace.connector.storage.end.FileSourceEnd;
 import dev.millrace.connector.storage.end.FileType;
 import java.util.Map;

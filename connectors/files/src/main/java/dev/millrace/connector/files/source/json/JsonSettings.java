@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.source.json;
 
-import dev.millrace.connector.files.source.RecordKey;
+import dev.millrace.connector.storage.source.format.RecordKey;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.frame.FrameReader;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;

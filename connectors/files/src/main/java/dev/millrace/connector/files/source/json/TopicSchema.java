@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.source.json;
 
-import dev.millrace.connector.files.source.OffsetText;
+import dev.millrace.connector.storage.source.format.OffsetText;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FrameParser;
 import dev.millrace.connector.files.source.json.frame.FramePosition;

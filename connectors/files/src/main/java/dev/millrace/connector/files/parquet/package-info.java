@@ -1,2 +1,0 @@
-/** The types and codecs of Parquet, each in both directions. */
-package dev.millrace.connector.files.parquet;

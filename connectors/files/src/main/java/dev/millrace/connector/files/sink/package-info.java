@@ -1,2 +1,0 @@
-/** The parts that both sinks share. */
-package dev.millrace.connector.files.sink;

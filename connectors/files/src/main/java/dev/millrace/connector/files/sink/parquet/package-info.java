@@ -1,2 +1,0 @@
-/** Parquet as a format of sinks. */
-package dev.millrace.connector.files.sink.parquet;

@@ -1,2 +1,0 @@
-/** The parts that both sources share. */
-package dev.millrace.connector.files.source;

@@ -1,0 +1,2 @@
+/** Parquet as a format of sinks. */
+package dev.millrace.connector.parquet.sink;

@@ -1,0 +1,64 @@
+package dev.millrace.connector.parquet.source;
+
+import dev.millrace.connector.parquet.type.ScalarTypes;
+import dev.millrace.connector.storage.source.file.FileBytes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.parquet.column.page.PageReadStore;
+import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.hadoop.metadata.FileMetaData;
+import org.apache.parquet.io.RecordReader;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of a file as they are stored: each scalar is a boolean, a number or bytes. One row group is in memory at a time. */
+public final class PhysicalRows {
+    private final ParquetInput input;
+    private final ParquetFileReader reader;
+    private final RowAssembly assembly;
+    private @Nullable RecordReader<Struct> group;
+    private long remaining;
+
+    public PhysicalRows(FileBytes file) throws IOException {
+        input = new ParquetInput(file, file.size().orElse(0));
+        try {
+            reader = input.open(size -> {});
+            assembly = new RowAssembly(
+                    footer().getSchema(),
+                    (column, path, isOptional) ->
+                            ScalarTypes.loaded(column.withLogicalTypeAnnotation(null), isOptional, null, false),
+                    List.of());
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
+        }
+    }
+
+    public FileMetaData footer() {
+        return reader.getFileMetaData();
+    }
+
+    /** Returns null at the end. */
+    public @Nullable Struct next() throws IOException {
+        try {
+            while (remaining == 0) {
+                group = null;
+                PageReadStore pages = reader.readNextRowGroup();
+                if (pages == null) {
+                    return null;
+                }
+                remaining = pages.getRowCount();
+                group = assembly.reader(footer(), pages);
+            }
+            remaining--;
+            return Objects.requireNonNull(group).read();
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
+        }
+    }
+
+    private IOException damaged(Exception cause) throws IOException {
+        input.rethrowReadFailure();
+        return new IOException("the file is no intact Parquet", cause);
+    }
+}

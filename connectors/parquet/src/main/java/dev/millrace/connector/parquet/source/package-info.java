@@ -1,0 +1,2 @@
+/** Parquet as a format of sources. */
+package dev.millrace.connector.parquet.source;
