@@ -38,13 +38,20 @@ public final class FetchedLibraries extends URLClassLoader {
     void add(Library library) throws IOException {
         synchronized (added) {
             if (!added.contains(library)) {
-                Fetcher fetcher = ServiceLoader.load(Fetcher.class, getParent())
-                        .findFirst()
-                        .orElseThrow(() -> new IOException(
-                                "put the jar of " + library.coordinates() + " into the plugin's folder"));
-                addURL(fetcher.fetch(library).toUri().toURL());
+                addURL(fetch(library));
                 added.add(library);
             }
+        }
+    }
+
+    /** Returns a jar without loading it. A process fetches one at a time, since it can lock the cache only once. */
+    URL fetch(Library library) throws IOException {
+        Fetcher fetcher = ServiceLoader.load(Fetcher.class, getParent())
+                .findFirst()
+                .orElseThrow(
+                        () -> new IOException("put the jar of " + library.coordinates() + " into the plugin's folder"));
+        synchronized (added) {
+            return fetcher.fetch(library).toUri().toURL();
         }
     }
 

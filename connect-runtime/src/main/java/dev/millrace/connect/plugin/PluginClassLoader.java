@@ -54,6 +54,16 @@ final class PluginClassLoader extends ExitGuardClassLoader implements Library.Lo
         }
     }
 
+    @Override
+    public void addToPlugin(Library library) throws IOException {
+        fetches.incrementAndGet();
+        try {
+            addURL(FetchedLibraries.OF_PROCESS.fetch(library));
+        } finally {
+            fetches.decrementAndGet();
+        }
+    }
+
     boolean awaitsLibrary() {
         return fetches.get() > 0;
     }

@@ -4,6 +4,7 @@ import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TargetFigures;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -37,6 +39,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private final InstanceMetrics metrics;
     private final TopicIdLookup topicIds;
     private final TargetFigures figures;
+    private final Supplier<Path> stateFolder;
     private final WholeTransactions whole;
     private final Predicate<Set<String>> onReplace;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
@@ -56,7 +59,9 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
             @Nullable ErrantRecordReporter reporter,
             PluginMetrics metrics,
             WholeTransactions whole,
-            Predicate<Set<String>> onReplace) {
+            Predicate<Set<String>> onReplace,
+            Supplier<Path> stateFolder) {
+        this.stateFolder = stateFolder;
         this.onReplace = onReplace;
         this.whole = whole;
         this.topicIds = settings.topicIds();
@@ -140,10 +145,18 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
 
     @Override
     public Set<TopicPartition> begun(Set<TopicPartition> partitions) {
-        return consumer.committed(partitions).entrySet().stream()
-                .filter(commit -> commit.getValue() != null && commit.getValue().offset() > 0)
+        return committed(partitions).entrySet().stream()
+                .filter(commit -> commit.getValue() > 0)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<TopicPartition, Long> committed(Set<TopicPartition> partitions) {
+        return consumer.committed(partitions).entrySet().stream()
+                .filter(commit -> commit.getValue() != null)
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, commit -> commit.getValue().offset()));
     }
 
     @Override
@@ -200,6 +213,11 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     @Override
     public TargetFigures figures() {
         return figures;
+    }
+
+    @Override
+    public Path stateFolder() {
+        return stateFolder.get();
     }
 
     void setBatch(@Nullable SinkStep ofBatch, Set<String> completedTopics) {

@@ -90,7 +90,8 @@ final class SinkPolling implements SinkSteps.Host {
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics,
                 whole,
-                topics -> ports.positions() != null && replace(topics));
+                topics -> ports.positions() != null && replace(topics),
+                ports.stateFolder());
         this.batch =
                 new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, whole.corrections());
     }

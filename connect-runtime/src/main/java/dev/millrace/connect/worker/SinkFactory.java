@@ -17,16 +17,20 @@ import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.rows.contract.TableSinkTask;
 import dev.millrace.rows.contract.TableTransform;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,7 +49,8 @@ record SinkFactory(
         Admin admin,
         TaskServices services,
         PlannedWriters writers,
-        StartOrder order) {
+        StartOrder order,
+        JobState state) {
 
     WorkerTask start(
             SinkTask task,
@@ -98,7 +103,8 @@ record SinkFactory(
                         held(held, new ScratchFile(config.jobs().stateDir())),
                         writersOf(owner, held),
                         sole,
-                        clients.sinkConsumerSettings(owner).containsKey(ConsumerConfig.MAX_POLL_RECORDS_CONFIG)),
+                        clients.sinkConsumerSettings(owner).containsKey(ConsumerConfig.MAX_POLL_RECORDS_CONFIG),
+                        () -> stateFolder(owner, held)),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 services.topicsInUse(owner.task()),
@@ -157,5 +163,12 @@ record SinkFactory(
                     : end;
         }
         return links.subList(0, end);
+    }
+
+    /** The folder is cleaned up like a job's. Its name is a hash, since that of a connector may have any characters. */
+    private Path stateFolder(Clients.Owner owner, List<AutoCloseable> held) {
+        String name = "sink-" + UUID.nameUUIDFromBytes(owner.task().toString().getBytes(StandardCharsets.UTF_8));
+        held(held, state.use(name, ""));
+        return state.directory().resolve(name);
     }
 }

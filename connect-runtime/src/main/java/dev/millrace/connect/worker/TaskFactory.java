@@ -54,7 +54,8 @@ final class TaskFactory implements TaskThread.Parts {
         var services = new TaskServices(config, clients, admin, storage, metrics, clock);
         this.sources = new SourceFactory(
                 config, clusterId, plugins, clients, admin, storage, committer, metrics, clock, services);
-        this.sinks = new SinkFactory(config, plugins, clients, admin, services, jobs.writers(), jobs.order());
+        this.sinks =
+                new SinkFactory(config, plugins, clients, admin, services, jobs.writers(), jobs.order(), jobs.state());
         this.jobs = jobs;
     }
 

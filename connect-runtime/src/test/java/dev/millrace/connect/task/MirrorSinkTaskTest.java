@@ -70,7 +70,8 @@ class MirrorSinkTaskTest {
                 new Blocks(),
                 topics -> null,
                 new SoleTaskAssignor.Wish(1),
-                false);
+                false,
+                null);
     }
 
     static FilteredDeletes withoutFilter(Consumer<byte[], byte[]> ends) {
@@ -140,7 +141,8 @@ class MirrorSinkTaskTest {
                         new Blocks(),
                         topics -> complete,
                         new SoleTaskAssignor.Wish(1),
-                        false),
+                        false,
+                        null),
                 new Transformations<>(List.of(Links.of(new Filter(unwanted)))),
                 new Converters(
                         new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),

@@ -1,6 +1,7 @@
 package dev.millrace.rows.contract;
 
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,11 @@ public interface TableSinkContext {
     /** Returns the partitions of which the connector has committed records. */
     default Set<TopicPartition> begun(Set<TopicPartition> partitions) {
         return Set.of();
+    }
+
+    /** Returns the offsets that the worker has committed, as far as they are known. */
+    default Map<TopicPartition, Long> committed(Set<TopicPartition> partitions) {
+        return Map.of();
     }
 
     /** Asks for steps, or else for batches that end at a {@link SourceEvent.Commit} of their mirrors. Returns a live view of the topics that have had such changes. */
@@ -73,6 +79,14 @@ public interface TableSinkContext {
      */
     default boolean awaitCorrection(SinkRecord refused) {
         return false;
+    }
+
+    /**
+     * Returns a local folder for state that the task can build again, such as an index; null if the worker has none. It outlasts restarts, and the
+     * worker deletes it some time after the task has left.
+     */
+    default @Nullable Path stateFolder() {
+        return null;
     }
 
     default TargetFigures figures() {
