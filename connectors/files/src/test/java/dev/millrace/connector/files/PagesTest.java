@@ -1,8 +1,8 @@
 package dev.millrace.connector.files;
 
 import dev.millrace.connector.contract.SettingsTable;
-import dev.millrace.connector.parquet.sink.ParquetSinkFormat;
 import dev.millrace.connector.files.source.json.JsonSettings;
+import dev.millrace.connector.parquet.sink.ParquetSinkFormat;
 import dev.millrace.connector.parquet.source.ParquetSourceFormat;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.sink.SinkSettings;

@@ -222,6 +222,12 @@ abstract sealed class Column {
             return values;
         }
 
+        static void encodeFields(List<Column> columns, @Nullable Object[] values, RowBuffer row) throws ValueException {
+            for (int i = 0; i < values.length; i++) {
+                columns.get(i).encodeField(values[i], row);
+            }
+        }
+
         static void encodeFields(List<Column> columns, Struct struct, RowBuffer row) throws ValueException {
             List<Field> fields = struct.schema().fields();
             for (int i = 0; i < columns.size(); i++) {
@@ -231,7 +237,11 @@ abstract sealed class Column {
 
         @Override
         void encodeValue(Object value, RowBuffer row) throws ValueException {
-            encodeFields(fields, (Struct) value, row);
+            if (value instanceof Object[] values) {
+                encodeFields(fields, values, row);
+            } else {
+                encodeFields(fields, (Struct) value, row);
+            }
         }
 
         @Override

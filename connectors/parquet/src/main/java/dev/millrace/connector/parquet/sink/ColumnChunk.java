@@ -126,7 +126,7 @@ final class ColumnChunk {
             }
             default -> {
                 longDecimal.putLong(0, number < 0 ? -1 : 0).putLong(Long.BYTES, number);
-                addBytes(longDecimal.array(), 0, longDecimal.capacity());
+                addBytes(longDecimal.array(), longDecimal.capacity() - type.getTypeLength(), type.getTypeLength());
             }
         }
     }

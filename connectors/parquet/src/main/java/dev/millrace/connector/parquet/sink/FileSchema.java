@@ -53,7 +53,7 @@ final class FileSchema {
         hints.putAll(footer.getKeyValueMetaData());
         hints.keySet().removeIf(key -> !key.startsWith(StoredType.HINT_PREFIX));
         footer.getSchema().getFields().forEach(field -> columns.add(existing("", field)));
-        message = new MessageType("record", Column.types(columns));
+        message = new MessageType("record", footer.getSchema().getFields());
         names = message.getFields().stream().map(Type::getName).toList();
     }
 

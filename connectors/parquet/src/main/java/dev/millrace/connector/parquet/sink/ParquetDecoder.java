@@ -1,8 +1,8 @@
 package dev.millrace.connector.parquet.sink;
 
-import dev.millrace.connector.storage.sink.row.RowBuffer;
 import dev.millrace.connector.parquet.source.PhysicalRows;
 import dev.millrace.connector.storage.sink.FileLayout;
+import dev.millrace.connector.storage.sink.row.RowBuffer;
 import dev.millrace.connector.storage.sink.verify.RowDecoder;
 import dev.millrace.connector.storage.source.file.FileBytes;
 import dev.millrace.rows.ValueException;

@@ -1,14 +1,14 @@
 package dev.millrace.connector.parquet.sink;
 
 import dev.millrace.connector.parquet.type.DecimalTypes;
-import dev.millrace.connector.storage.sink.row.RecordFields;
-import dev.millrace.connector.storage.sink.row.RowBuffer;
 import dev.millrace.connector.storage.sink.FileLayout;
 import dev.millrace.connector.storage.sink.RowEncoder;
 import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
+import dev.millrace.connector.storage.sink.row.RecordFields;
+import dev.millrace.connector.storage.sink.row.RowBuffer;
 import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;

@@ -9,11 +9,12 @@ import java.nio.ByteBuffer;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.hadoop.ColumnChunkPageWriteStore;
 import org.apache.parquet.hadoop.ParquetFileWriter;
+import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of one file, and decides where pages and row groups end. A row group stays in memory until it is full. One thread. */
-final class RowGroups implements FileLayout.RowWriter {
+public final class RowGroups implements FileLayout.RowWriter {
 
     /** Parquet does not count dictionaries toward a row group's size, so all columns share this much. */
     private static final int DICTIONARY_BYTES = 4 << 20;
@@ -146,5 +147,15 @@ final class RowGroups implements FileLayout.RowWriter {
     public void finish() throws IOException {
         endGroup();
         file.end(layout.schema().hints());
+    }
+
+    /** Returns the size of the file with the open row group. */
+    public long bytes() throws IOException {
+        return file.getPos() + pendingBytes();
+    }
+
+    /** Call it after {@link #finish}. */
+    public ParquetMetadata footer() {
+        return file.getFooter();
     }
 }

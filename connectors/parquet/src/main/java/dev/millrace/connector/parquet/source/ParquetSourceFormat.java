@@ -2,11 +2,11 @@ package dev.millrace.connector.parquet.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.storage.source.format.RecordKey;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.FileSurvey;
 import dev.millrace.connector.storage.source.format.KeyShape;
+import dev.millrace.connector.storage.source.format.RecordKey;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;

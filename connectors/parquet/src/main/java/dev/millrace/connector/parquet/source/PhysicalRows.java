@@ -5,33 +5,50 @@ import dev.millrace.connector.storage.source.file.FileBytes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
 import org.apache.parquet.io.RecordReader;
+import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a file as they are stored: each scalar is a boolean, a number or bytes. One row group is in memory at a time. */
 public final class PhysicalRows {
     private final ParquetInput input;
     private final ParquetFileReader reader;
+    private final MessageType columns;
     private final RowAssembly assembly;
     private @Nullable RecordReader<Struct> group;
     private long remaining;
 
     public PhysicalRows(FileBytes file) throws IOException {
+        this(file, column -> true);
+    }
+
+    /** Reads only some columns. */
+    public PhysicalRows(FileBytes file, Predicate<Type> wanted) throws IOException {
         input = new ParquetInput(file, file.size().orElse(0));
         try {
             reader = input.open(size -> {});
+            MessageType all = footer().getSchema();
+            columns = new MessageType(
+                    all.getName(), all.getFields().stream().filter(wanted).toList());
+            reader.setRequestedSchema(columns);
             assembly = new RowAssembly(
-                    footer().getSchema(),
+                    columns,
                     (column, path, isOptional) ->
                             ScalarTypes.loaded(column.withLogicalTypeAnnotation(null), isOptional, null, false),
                     List.of());
         } catch (IOException | RuntimeException e) {
             throw damaged(e);
         }
+    }
+
+    public MessageType columns() {
+        return columns;
     }
 
     public FileMetaData footer() {

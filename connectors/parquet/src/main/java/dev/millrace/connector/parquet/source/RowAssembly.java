@@ -86,6 +86,7 @@ final class RowAssembly extends RecordMaterializer<Struct> {
         }
     }
 
+    private final MessageType columns;
     private final ColumnTypes types;
     private final Slot row = new Slot();
     private final Node root;
@@ -93,6 +94,7 @@ final class RowAssembly extends RecordMaterializer<Struct> {
 
     /** @param added the fields that the file has no column for */
     RowAssembly(MessageType columns, ColumnTypes types, List<Added> added) {
+        this.columns = columns;
         this.types = types;
         root = struct(columns, "", SchemaBuilder.struct(), added, row);
     }
@@ -103,7 +105,7 @@ final class RowAssembly extends RecordMaterializer<Struct> {
 
     RecordReader<Struct> reader(FileMetaData file, PageReadStore rowGroup) {
         return new ColumnIOFactory(file.getCreatedBy())
-                .getColumnIO(file.getSchema())
+                .getColumnIO(columns, file.getSchema())
                 .getRecordReader(rowGroup, this);
     }
 

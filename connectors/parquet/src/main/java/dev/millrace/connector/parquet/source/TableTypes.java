@@ -1,7 +1,7 @@
 package dev.millrace.connector.parquet.source;
 
-import dev.millrace.connector.storage.source.format.OffsetText;
 import dev.millrace.connector.storage.source.format.KeyShape;
+import dev.millrace.connector.storage.source.format.OffsetText;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.rows.Printable;

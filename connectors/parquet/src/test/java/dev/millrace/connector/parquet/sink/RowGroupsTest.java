@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.parquet.type.Codecs;
 import dev.millrace.connector.parquet.type.DecimalTypes;
-import dev.millrace.connector.storage.sink.row.RowBuffer;
 import dev.millrace.connector.storage.sink.FileLayout;
+import dev.millrace.connector.storage.sink.row.RowBuffer;
 import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,7 @@
 package dev.millrace.connector.storage.store;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.PathMatcher;
 import java.util.List;
@@ -52,6 +53,9 @@ public interface Location extends Comparable<Location> {
     SeekableByteChannel open() throws IOException;
 
     void createEmpty() throws IOException;
+
+    /** Writes a file with its folders, and returns when that is durable. After a failure, a local file may be incomplete. */
+    void write(InputStream contents) throws IOException;
 
     void deleteIfExists() throws IOException;
 

@@ -1,6 +1,5 @@
 package dev.millrace.connector.files.source.json;
 
-import dev.millrace.connector.storage.source.format.RecordKey;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.frame.FrameReader;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
@@ -9,6 +8,7 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.MalformedRows;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.KeyShape;
+import dev.millrace.connector.storage.source.format.RecordKey;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.text.FileEncoding;
 import dev.millrace.connector.support.SettingException;

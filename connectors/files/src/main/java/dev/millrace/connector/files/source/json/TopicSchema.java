@@ -1,6 +1,5 @@
 package dev.millrace.connector.files.source.json;
 
-import dev.millrace.connector.storage.source.format.OffsetText;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FrameParser;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
@@ -8,6 +7,7 @@ import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
 import dev.millrace.connector.storage.source.config.InputFiles;
 import dev.millrace.connector.storage.source.format.FileSurvey;
+import dev.millrace.connector.storage.source.format.OffsetText;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;

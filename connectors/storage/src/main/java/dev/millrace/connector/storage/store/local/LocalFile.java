@@ -3,7 +3,9 @@ package dev.millrace.connector.storage.store.local;
 import dev.millrace.connector.storage.store.FileId;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
@@ -128,6 +130,16 @@ public record LocalFile(Path path) implements Location {
     @Override
     public void createEmpty() throws IOException {
         Files.createFile(path);
+    }
+
+    @Override
+    public void write(InputStream contents) throws IOException {
+        Folders.create(Objects.requireNonNull(path.getParent()));
+        try (var file = new FileOutputStream(path.toFile())) {
+            contents.transferTo(file);
+            file.getFD().sync();
+        }
+        Folders.flush(path.getParent());
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -126,9 +127,14 @@ public final class S3Connection implements AutoCloseable {
 
     private AwsCredentialsProvider credentials() {
         String id = settings.text(S3Settings.KEY_ID);
-        return id == null
-                ? DefaultCredentialsProvider.builder().build()
-                : StaticCredentialsProvider.create(AwsBasicCredentials.create(id, settings.secretKey()));
+        if (id == null) {
+            return DefaultCredentialsProvider.builder().build();
+        }
+        String token = settings.secret(S3Settings.SESSION_TOKEN);
+        return StaticCredentialsProvider.create(
+                token.isEmpty()
+                        ? AwsBasicCredentials.create(id, settings.secretKey())
+                        : AwsSessionCredentials.create(id, settings.secretKey(), token));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.OutputStore;
 import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -173,6 +174,11 @@ public final class S3Location implements Location {
     @Override
     public void createEmpty() throws IOException {
         S3Objects.put(this, new byte[0], request -> {});
+    }
+
+    @Override
+    public void write(InputStream contents) throws IOException {
+        S3Objects.write(this, contents);
     }
 
     @Override

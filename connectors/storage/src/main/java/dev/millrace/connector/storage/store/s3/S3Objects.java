@@ -1,8 +1,10 @@
 package dev.millrace.connector.storage.store.s3;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.function.Consumer;
+import org.apache.kafka.common.utils.Utils;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
@@ -42,5 +44,25 @@ final class S3Objects {
                 .build();
         return object.call(client -> client.putObject(request, RequestBody.fromBytes(contents)))
                 .eTag();
+    }
+
+    /** Writes an object of any size, part by part. */
+    static void write(S3Location object, InputStream contents) throws IOException {
+        int partBytes = object.s3.settings().number(S3Settings.PART_SIZE);
+        byte[] part = contents.readNBytes(partBytes);
+        if (part.length < partBytes) {
+            put(object, part, request -> {});
+            return;
+        }
+        MultipartUpload upload = MultipartUpload.create(object);
+        try {
+            for (int length = partBytes; length > 0; length = contents.readNBytes(part, 0, partBytes)) {
+                upload.addPart(part, length);
+            }
+            upload.complete();
+        } catch (IOException e) {
+            Utils.closeQuietly(upload::abort, "the upload of " + object); // Logs a failure.
+            throw e;
+        }
     }
 }

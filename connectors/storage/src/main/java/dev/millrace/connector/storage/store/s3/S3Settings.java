@@ -16,6 +16,7 @@ public final class S3Settings {
     static final String REGION = "s3.region";
     static final String KEY_ID = "aws.access.key.id";
     static final String SECRET_KEY = "aws.secret.access.key";
+    static final String SESSION_TOKEN = "aws.session.token";
     static final String PATH_STYLE = "s3.path.style.access.enabled";
     static final String PART_SIZE = "s3.part.size";
     static final String RETRIES = "s3.part.retries";
@@ -69,6 +70,12 @@ public final class S3Settings {
                         Importance.LOW,
                         "The id of an access key. Without it, the usual chain of credentials applies.")
                 .define(SECRET_KEY, ConfigDef.Type.PASSWORD, null, Importance.LOW, "The secret of the access key.")
+                .define(
+                        SESSION_TOKEN,
+                        ConfigDef.Type.PASSWORD,
+                        null,
+                        Importance.LOW,
+                        "The session token of a temporary access key.")
                 .define(
                         PATH_STYLE,
                         ConfigDef.Type.BOOLEAN,
@@ -140,7 +147,11 @@ public final class S3Settings {
     }
 
     String secretKey() {
-        Password secret = settings.getPassword(SECRET_KEY);
+        return secret(SECRET_KEY);
+    }
+
+    String secret(String setting) {
+        Password secret = settings.getPassword(setting);
         return secret == null ? "" : secret.value();
     }
 }
