@@ -103,6 +103,7 @@
     <elasticsearch-java.version>8.19.12</elasticsearch-java.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <iceberg.version>1.12.0</iceberg.version>
     <parquet-floor.version>2.3</parquet-floor.version>
     <!-- The version that kafka-clients brings. -->
     <zstd.version>1.5.6-10</zstd.version>
@@ -259,6 +260,11 @@
       <dependency>
         <groupId>dev.millrace</groupId>
         <artifactId>millrace-connector-parquet</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-connector-iceberg</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

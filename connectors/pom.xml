@@ -19,6 +19,7 @@
     <module>datagen</module>
     <module>elasticsearch</module>
     <module>files</module>
+    <module>iceberg</module>
     <module>jdbc</module>
     <module>parquet</module>
     <module>round-trip</module>

@@ -38,6 +38,10 @@
       <outputDirectory>plugins</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>../connectors/iceberg/target/plugins</directory>
+      <outputDirectory>plugins</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>../connectors/jdbc/target/plugins</directory>
       <outputDirectory>plugins</outputDirectory>
     </fileSet>

@@ -104,9 +104,7 @@ final class Division {
                 .flatMap(job -> job.getValue().outputs().stream())
                 .anyMatch(topic -> draft.reads(Topics.one(topic)));
         divide(draft, () -> reasonForOrder(draft.topics())
-                .or(() -> draft.has(Trait.ONE_WRITER)
-                        ? Optional.of("an embedded database has one writer")
-                        : Optional.empty())
+                .or(() -> draft.has(Trait.ONE_WRITER) ? Optional.of("its target takes one writer") : Optional.empty())
                 .or(() -> readsJavaJob && draft.has(Trait.DATABASE)
                         ? Optional.of("the columns for the keys of a job in Java are found from its rows")
                         : Optional.empty())

@@ -39,7 +39,9 @@ final class DataOptions {
                 .addOption(Command.choice(
                         end + "-type",
                         "TYPE",
-                        List.of("csv", "jsonl", "parquet"),
+                        end.equals("to")
+                                ? List.of("csv", "jsonl", "parquet", "iceberg")
+                                : List.of("csv", "jsonl", "parquet"),
                         "the files of " + argument + ", if its name does not tell."))
                 .addOption(Command.repeated(
                         end + "-config", "SETTING=VALUE", "A setting of the connector for " + argument + "."));

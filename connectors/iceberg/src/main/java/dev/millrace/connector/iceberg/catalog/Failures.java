@@ -1,0 +1,102 @@
+package dev.millrace.connector.iceberg.catalog;
+
+import dev.millrace.connector.iceberg.config.SinkConfig;
+import dev.millrace.connector.storage.store.StoreException;
+import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.rows.Causes;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
+import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.exceptions.CommitStateUnknownException;
+import org.apache.iceberg.exceptions.ForbiddenException;
+import org.apache.iceberg.exceptions.NotAuthorizedException;
+import org.apache.iceberg.exceptions.RESTException;
+import org.apache.iceberg.exceptions.ServiceFailureException;
+import org.apache.iceberg.exceptions.ServiceUnavailableException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.errors.RetriableException;
+
+/** Turns the exceptions of catalogs and stores into one line with a remedy. */
+public final class Failures {
+
+    private static final List<Class<? extends Exception>> TRANSIENT = List.of(
+            UnavailableException.class,
+            CommitFailedException.class,
+            CommitStateUnknownException.class,
+            AlreadyExistsException.class,
+            ServiceFailureException.class,
+            ServiceUnavailableException.class);
+
+    /** The states of SQL for a lost connection, a conflict, a lack of resources and a shutdown. */
+    private static final Pattern TRANSIENT_STATE = Pattern.compile("(08|40|53|57).*");
+
+    private static final int SQLITE_BUSY = 5;
+
+    private Failures() {}
+
+    /** Returns a {@link RetriableException} for a failure that may pass. */
+    public static KafkaException explain(Exception failure, SinkConfig config) {
+        if (failure instanceof KafkaException known) {
+            return known;
+        }
+        List<Throwable> causes = Causes.of(failure).toList();
+        boolean isTransient = causes.stream().anyMatch(Failures::isTransient);
+        Problem problem = causes.stream()
+                .filter(StoreException.class::isInstance)
+                .map(Problem::from)
+                .findFirst()
+                .orElseGet(() -> problem(causes, isTransient, config));
+        // The messages of a JDBC catalog quote its URL, with any password.
+        return isTransient
+                ? problem.inside(RetriableException::new)
+                : problem.toException(Causes.include(failure, SQLException.class) ? null : failure);
+    }
+
+    private static Problem problem(List<Throwable> causes, boolean isTransient, SinkConfig config) {
+        Throwable root = causes.get(causes.size() - 1);
+        String catalog = config.catalogAddress();
+        String reason = Printable.line(
+                (root instanceof FileSystemException || root.getMessage() == null ? root.toString() : root.getMessage())
+                        .replace(config.catalogUrl(), catalog)
+                        .replaceAll("(jdbc:[^?\\s]*)\\?\\S*", "$1"));
+        if (isTransient) {
+            return Code.UNREACHABLE.of("the catalog {} has failed ({}); check that it runs", catalog, reason);
+        } else if (root instanceof NotAuthorizedException || root instanceof ForbiddenException) {
+            return Code.ACCESS_DENIED.of(
+                    "the catalog {} refuses the sink ({}); check {iceberg.catalog.token} or {iceberg.catalog.credential}, and their rights",
+                    catalog,
+                    reason);
+        } else if (causes.stream().anyMatch(cause -> cause instanceof SQLException || cause instanceof RESTException)) {
+            return Code.INVALID_SETTING.of(
+                    "the catalog {} can't be used ({}); check {iceberg.catalog.url} and its login", catalog, reason);
+        } else if (root instanceof NoSuchFileException && reason.matches(".*\\.(json|avro|parquet)")) {
+            return Code.MISSING_TABLE.of(
+                    "a table lacks its file {}; restore it, or drop the table from the catalog", root.getMessage());
+        } else if (root instanceof IOException) {
+            return Code.OTHER.of(
+                    "a file can't be read or written ({}); check the folder's rights and free space", reason);
+        }
+        return Code.OTHER.of("Iceberg refuses a change: {}", reason);
+    }
+
+    private static boolean isTransient(Throwable cause) {
+        if (cause instanceof SQLException sql) {
+            boolean lacksDriver = String.valueOf(sql.getMessage()).startsWith("No suitable driver");
+            return sql.getSQLState() == null
+                    ? sql.getErrorCode() == SQLITE_BUSY
+                    : TRANSIENT_STATE.matcher(sql.getSQLState()).matches() && !lacksDriver;
+        }
+        // The client has no class of its own for a broken connection, or for the statuses 429, 502 and 504.
+        return (cause.getClass() == RESTException.class && !Causes.include(cause, SSLHandshakeException.class))
+                || TRANSIENT.stream().anyMatch(type -> type.isInstance(cause));
+    }
+}

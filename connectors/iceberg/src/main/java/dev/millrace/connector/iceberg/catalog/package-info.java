@@ -1,0 +1,2 @@
+/** Catalogs, their storage, and atomic commits. */
+package dev.millrace.connector.iceberg.catalog;

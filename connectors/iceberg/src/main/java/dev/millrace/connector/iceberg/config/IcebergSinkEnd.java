@@ -1,0 +1,88 @@
+package dev.millrace.connector.iceberg.config;
+
+import dev.millrace.rows.contract.end.EndDraft;
+import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.WriteMode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Iceberg tables. Records with a key are upserted, and tombstones delete. */
+public final class IcebergSinkEnd extends SinkEnd {
+
+    public IcebergSinkEnd() {
+        super(
+                new EndType("iceberg", List.of(), Set.of()),
+                "dev.millrace.connector.iceberg.IcebergSinkConnector",
+                Map.of(
+                        SinkSettings.WAREHOUSE,
+                        "path",
+                        SinkSettings.CATALOG_URL,
+                        "catalog",
+                        SinkSettings.NAMESPACE,
+                        "namespace",
+                        SinkSettings.TABLE,
+                        "table",
+                        SinkSettings.PARTITION,
+                        "partition"));
+    }
+
+    /** A warehouse in a bucket is a {@code url}, as for files. */
+    @Override
+    public boolean takes(String key) {
+        return key.equals("url") || super.takes(key);
+    }
+
+    @Override
+    public void configure(EndDraft draft) {
+        List<String> paths = draft.values("path");
+        if (paths.size() > 1) {
+            throw draft.error("path", "is a list: name one folder");
+        }
+        paths.forEach(path -> draft.set(SinkSettings.WAREHOUSE, draft.resolve(draft.directory(), path)));
+        draft.set(SinkSettings.WAREHOUSE, draft.value("url"), "url");
+        draft.set(SinkSettings.CATALOG_URL, catalogUrl(draft));
+        draft.set(SinkSettings.NAMESPACE, draft.value("namespace"));
+        draft.set(SinkSettings.TABLE, draft.value("table"));
+        List<String> partition = draft.values("partition");
+        // YAML splits [bucket(16, id)] at its comma, and this joins it again.
+        draft.set(SinkSettings.PARTITION, partition.isEmpty() ? null : String.join(", ", partition));
+        draft.set(SinkSettings.OFFSET_RESET, "earliest");
+        if (!draft.topics().stream().allMatch(Topics::isOne)) {
+            // With the default, each new topic would make the sink close all partitions.
+            draft.set(
+                    "consumer.override.partition.assignment.strategy",
+                    "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
+        }
+    }
+
+    /** The path of a SQLite file begins in the pipeline's folder, as all paths do. */
+    private static @Nullable String catalogUrl(EndDraft draft) {
+        String url = draft.value("catalog");
+        String sqlite = "jdbc:sqlite:";
+        return url != null && url.matches(sqlite + "[^:]+")
+                ? sqlite + draft.resolve(draft.directory(), url.substring(sqlite.length()))
+                : url;
+    }
+
+    @Override
+    public WriteMode mode(EndDraft draft) {
+        return WriteMode.UPSERT;
+    }
+
+    /** Tells the sink which topics own their tables. Returns false, since it upserts in any case, and need not read them again. */
+    @Override
+    public boolean keepLastRows(EndDraft draft, List<String> topics, boolean ofMirror) {
+        topics.forEach(topic -> draft.add(SinkSettings.TABLE_TOPICS, topic));
+        return false;
+    }
+
+    @Override
+    public Set<Trait> traits(Map<String, String> config) {
+        return Set.of(Trait.ONE_WRITER, Trait.TAKES_DEFINITIONS, Trait.REAL_DATES);
+    }
+}

@@ -1,0 +1,2 @@
+/** Takes the records of topics to their tables, exactly once, and reads them back. */
+package dev.millrace.connector.iceberg.sink;

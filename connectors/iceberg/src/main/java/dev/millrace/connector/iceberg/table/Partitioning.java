@@ -1,0 +1,135 @@
+package dev.millrace.connector.iceberg.table;
+
+import dev.millrace.connector.iceberg.config.PartitionTerm;
+import dev.millrace.rows.contract.problem.Code;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.iceberg.PartitionField;
+import org.apache.iceberg.PartitionKey;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.UpdatePartitionSpec;
+import org.apache.iceberg.exceptions.ValidationException;
+import org.apache.iceberg.expressions.Expressions;
+import org.jspecify.annotations.Nullable;
+
+/** Makes partition specs, and finds the partitions of rows. */
+public final class Partitioning {
+
+    private record ArrayStruct(@Nullable Object[] values) implements StructLike {
+        @Override
+        public int size() {
+            return values.length;
+        }
+
+        @Override
+        public <T> @Nullable T get(int index, Class<T> type) {
+            return type.cast(values[index] instanceof Object[] nested ? new ArrayStruct(nested) : values[index]);
+        }
+
+        @Override
+        public <T> void set(int index, T value) {
+            values[index] = value;
+        }
+    }
+
+    private Partitioning() {}
+
+    /** Leaves out the terms whose columns the table lacks, since one sink may write many tables. */
+    public static PartitionSpec specOf(String table, Schema schema, List<PartitionTerm> terms) {
+        PartitionSpec.Builder spec = PartitionSpec.builderFor(schema);
+        try {
+            for (PartitionTerm term : terms) {
+                String column = columnOf(term, schema);
+                if (column != null) {
+                    add(spec, term, column);
+                }
+            }
+            return spec.build();
+        } catch (IllegalArgumentException | ValidationException e) {
+            throw Code.TABLE_MISMATCH.error(
+                    "table {} can't have these partitions ({}); correct {iceberg.partition}", table, e.getMessage());
+        }
+    }
+
+    /** Returns a term's column as the table spells it; null if the table lacks it. */
+    public static @Nullable String columnOf(PartitionTerm term, Schema schema) {
+        return schema.findField(term.column()) != null
+                ? term.column()
+                : schema.idToName().values().stream()
+                        .filter(term.column()::equalsIgnoreCase)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private static void add(PartitionSpec.Builder spec, PartitionTerm term, String column) {
+        switch (term.transform()) {
+            case "year" -> spec.year(column);
+            case "month" -> spec.month(column);
+            case "day" -> spec.day(column);
+            case "hour" -> spec.hour(column);
+            case "bucket" -> spec.bucket(column, term.width());
+            case "truncate" -> spec.truncate(column, term.width());
+            default -> spec.identity(column);
+        }
+    }
+
+    /** Gives the further rows of a table other partitions. Its files stay as they are. Without a fitting term, the table keeps its own. */
+    public static void evolve(Table table, List<PartitionTerm> terms) {
+        PartitionSpec wanted = specOf(table.name(), table.schema(), terms);
+        List<PartitionField> added = missingIn(table.spec(), wanted);
+        List<PartitionField> removed = missingIn(wanted, table.spec());
+        if (wanted.isPartitioned() && !(added.isEmpty() && removed.isEmpty())) {
+            UpdatePartitionSpec update = table.updateSpec();
+            removed.forEach(field -> update.removeField(field.name()));
+            added.forEach(field -> update.addField(
+                    Expressions.transform(table.schema().findColumnName(field.sourceId()), field.transform())));
+            update.commit();
+        }
+    }
+
+    private static List<PartitionField> missingIn(PartitionSpec spec, PartitionSpec of) {
+        return of.fields().stream()
+                .filter(field -> spec.getFieldsBySourceId(field.sourceId()).stream()
+                        .noneMatch(own -> own.transform()
+                                .toString()
+                                .equals(field.transform().toString())))
+                .toList();
+    }
+
+    /** Returns the function from a row to the values of its partition. The schema may have wider types than the spec's own. */
+    static Function<@Nullable Object[], List<@Nullable Object>> partitioner(PartitionSpec spec, Schema schema) {
+        if (spec.fields().isEmpty()) {
+            return row -> List.of();
+        }
+        var key = new PartitionKey(spec.toUnbound().bind(schema), schema);
+        return row -> {
+            key.partition(new ArrayStruct(row));
+            return valuesOf(key);
+        };
+    }
+
+    static List<@Nullable Object> valuesOf(StructLike partition) {
+        List<@Nullable Object> values = new ArrayList<>(partition.size());
+        for (int i = 0; i < partition.size(); i++) {
+            values.add(partition.get(i, Object.class));
+        }
+        return values;
+    }
+
+    /** Returns a partition in the types of a spec, which may have been promoted since. */
+    static StructLike structOf(List<@Nullable Object> values, PartitionSpec spec) {
+        @Nullable Object[] promoted = values.toArray();
+        for (int i = 0; i < promoted.length; i++) {
+            if (promoted[i] instanceof Integer number && spec.javaClasses()[i] == Long.class) {
+                promoted[i] = number.longValue();
+            } else if (promoted[i] instanceof Float number && spec.javaClasses()[i] == Double.class) {
+                promoted[i] = number.doubleValue();
+            }
+        }
+        return new ArrayStruct(promoted);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.millrace.connector.iceberg.table;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connector.iceberg.file.UnfitRowsException;
+import dev.millrace.connector.iceberg.type.Columns;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.batch.RowBatch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.iceberg.PartitionSpec;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of a table since its last commit. One thread. */
+public final class PendingChanges implements AutoCloseable {
+
+    /** Another engine may have removed older files as orphans. */
+    private static final long TRUSTED_MS = Duration.ofHours(1).toMillis();
+
+    private final LakeTable table;
+    private final List<Segment> segments = new ArrayList<>();
+    private @Nullable Segment last;
+    private long firstChangeMs;
+    private boolean truncates;
+    private boolean mayBeCommitted;
+
+    public PendingChanges(LakeTable table) {
+        this.table = table;
+    }
+
+    public boolean hasRows() {
+        return last != null;
+    }
+
+    public boolean truncates() {
+        return truncates;
+    }
+
+    /** Deletes all rows so far, committed or not. */
+    public void truncate() {
+        close();
+        truncates = true;
+    }
+
+    public void add(Change change, PartitionSpec spec) throws IOException, ValueException {
+        if (last == null || !last.takes(change)) {
+            finish();
+            firstChangeMs = last == null ? table.nowMs() : firstChangeMs;
+            last = new Segment(table, spec, change.columns(), change.key());
+            segments.add(last);
+        }
+        last.add(change);
+    }
+
+    public boolean takesBatch(Change like) {
+        return last != null && last.takesBatch(like);
+    }
+
+    /** See {@link Segment#add(RowBatch, List)}. */
+    public void add(RowBatch stored, List<@Nullable Object[]> keys) throws IOException {
+        requireNonNull(last).add(stored, keys);
+    }
+
+    /** Stores all rows so far in the warehouse. After a failure, only {@link #close} may follow. */
+    public void finish() throws IOException {
+        if (last != null) {
+            last.finish();
+        }
+    }
+
+    /** Applies the finished changes to a version of the table. Can be repeated for another version. */
+    public void applyTo(Contents contents, Columns columns) throws IOException {
+        if (table.nowMs() - firstChangeMs > TRUSTED_MS) {
+            requireFiles();
+        }
+        if (truncates) {
+            contents.files().forEach(LiveFile::deleteAll);
+        }
+        for (Segment segment : segments) {
+            segment.applyTo(contents);
+        }
+        if (!columns.former().isEmpty()) {
+            List<LiveFile> outdated = contents.files().stream()
+                    .filter(file ->
+                            file.addedWith == null || !file.addedWith.former().equals(columns.former()))
+                    .toList();
+            if (columns.isNarrowed() && !outdated.isEmpty()) {
+                throw new UnfitRowsException("some rows have not come again in the new type");
+            }
+            contents.rewrite(outdated);
+        }
+        mayBeCommitted = true;
+    }
+
+    private void requireFiles() throws IOException {
+        for (String url : urls()) {
+            if (!table.files.locate(url).isFile()) {
+                throw new OutdatedException(table.name());
+            }
+        }
+    }
+
+    private List<String> urls() {
+        return segments.stream().flatMap(segment -> segment.urls().stream()).toList();
+    }
+
+    /** Deletes the new files, unless a commit may have them: a request without an answer can take effect at any later time. */
+    @Override
+    public void close() {
+        segments.forEach(Segment::close);
+        if (!mayBeCommitted) {
+            table.deleteUnused(urls());
+        }
+        segments.clear();
+        last = null;
+    }
+}
