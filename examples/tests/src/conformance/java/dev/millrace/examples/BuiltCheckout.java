@@ -16,6 +16,7 @@ final class BuiltCheckout implements BeforeEachCallback, AfterEachCallback {
             "connectors/datagen",
             "connectors/elasticsearch",
             "connectors/files",
+            "connectors/iceberg",
             "connectors/jdbc",
             "connectors/social",
             "connectors/transforms",
