@@ -4,7 +4,6 @@ import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TargetFigures;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private final InstanceMetrics metrics;
     private final TopicIdLookup topicIds;
     private final TargetFigures figures;
-    private final Supplier<Path> stateFolder;
+    private final Supplier<String> stateFolder;
     private final WholeTransactions whole;
     private final Predicate<Set<String>> onReplace;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
@@ -60,7 +59,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
             PluginMetrics metrics,
             WholeTransactions whole,
             Predicate<Set<String>> onReplace,
-            Supplier<Path> stateFolder) {
+            Supplier<String> stateFolder) {
         this.stateFolder = stateFolder;
         this.onReplace = onReplace;
         this.whole = whole;
@@ -216,7 +215,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     }
 
     @Override
-    public Path stateFolder() {
+    public String stateFolder() {
         return stateFolder.get();
     }
 

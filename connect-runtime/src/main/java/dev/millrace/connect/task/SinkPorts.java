@@ -4,7 +4,6 @@ import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.mirror.Scratch;
 import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.rows.position.Positions;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param filter the settings of each transformation up to the last filter; none without a filter
  * @param stepScratch is freed after each step
  * @param limitsPolls whether the user has set {@code max.poll.records}
- * @param stateFolder returns a local folder, and keeps it while the task runs
+ * @param stateFolder returns the path of a local folder, and keeps it while the task runs
  */
 public record SinkPorts(
         Supplier<Consumer<byte[], byte[]>> uncommittedReader,
@@ -29,4 +28,4 @@ public record SinkPorts(
         ReplacedTopics.Writers writers,
         SoleTaskAssignor.Wish sole,
         boolean limitsPolls,
-        Supplier<Path> stateFolder) {}
+        Supplier<String> stateFolder) {}

@@ -24,7 +24,6 @@ import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.rows.contract.TableSinkTask;
 import dev.millrace.rows.contract.TableTransform;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,9 +165,9 @@ record SinkFactory(
     }
 
     /** The folder is cleaned up like a job's. Its name is a hash, since that of a connector may have any characters. */
-    private Path stateFolder(Clients.Owner owner, List<AutoCloseable> held) {
+    private String stateFolder(Clients.Owner owner, List<AutoCloseable> held) {
         String name = "sink-" + UUID.nameUUIDFromBytes(owner.task().toString().getBytes(StandardCharsets.UTF_8));
         held(held, state.use(name, ""));
-        return state.directory().resolve(name);
+        return state.directory().resolve(name).toString();
     }
 }

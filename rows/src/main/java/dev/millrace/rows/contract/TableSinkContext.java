@@ -1,7 +1,6 @@
 package dev.millrace.rows.contract;
 
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -82,10 +81,10 @@ public interface TableSinkContext {
     }
 
     /**
-     * Returns a local folder for state that the task can build again, such as an index; null if the worker has none. It outlasts restarts, and the
+     * Returns the path of a local folder for state that the task can build again, such as an index; null if the worker has none. It outlasts restarts, and the
      * worker deletes it some time after the task has left.
      */
-    default @Nullable Path stateFolder() {
+    default @Nullable String stateFolder() {
         return null;
     }
 

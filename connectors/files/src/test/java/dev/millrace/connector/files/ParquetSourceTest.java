@@ -3,6 +3,7 @@ package dev.millrace.connector.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.parquet.source.ParquetSourceFormat;
 import dev.millrace.rows.type.LogicalType;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ class ParquetSourceTest {
         older.keySet().removeAll(Set.of("types", "units"));
         worker.commit(new SourceRecord(first.sourcePartition(), older, "rows", null, null));
         write("b", COUNTS.replace("90", "91"), ARROW);
-        try (var warnings = new LoggedWarnings(ParquetSourceConnector.class)) {
+        try (var warnings = new LoggedWarnings(ParquetSourceFormat.class)) {
             assertThat(Worker.texts(read())).containsExactly("{'talk':91,'laps':[1500],'month':648}");
             assertThat(warnings.lines()).hasSize(3).allMatch(line -> line.contains("--fresh"));
         }
@@ -134,7 +135,7 @@ class ParquetSourceTest {
         write("a", "FROM range(3) t(a)", footer);
         write("b", "FROM range(1) t(a)", footer);
         worker.commit(read().get(0));
-        try (var warnings = new LoggedWarnings(ParquetSourceConnector.class)) {
+        try (var warnings = new LoggedWarnings(ParquetSourceFormat.class)) {
             assertThat(Worker.texts(read())).containsExactly("{'a':1,'no':7}", "{'a':2,'no':4}", "{'a':0,'no':null}");
             assertThat(warnings.lines()).singleElement().asString().contains("index 'no'", "b.parquet");
         }

@@ -244,8 +244,8 @@ final class FakeWorker implements SinkTaskContext, TableSinkContext, AutoCloseab
     }
 
     @Override
-    public Path stateFolder() {
-        return index;
+    public String stateFolder() {
+        return index.toString();
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.ProblemException;
 import dev.millrace.rows.contract.problem.Term;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ final class SinkTables implements AutoCloseable {
     private boolean isListed;
 
     /** @param folder for the index; null for a temporary one */
-    SinkTables(SinkConfig config, @Nullable Path folder, InstantSource clock) {
+    SinkTables(SinkConfig config, @Nullable String folder, InstantSource clock) {
         this.config = config;
         this.lake = new Lake(config);
         this.workspace = new Workspace(folder);

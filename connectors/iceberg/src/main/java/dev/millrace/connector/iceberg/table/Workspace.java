@@ -32,10 +32,10 @@ public final class Workspace implements AutoCloseable {
     private long ticks;
 
     /** @param lasting null for a temporary folder */
-    public Workspace(@Nullable Path lasting) {
+    public Workspace(@Nullable String lasting) {
         try {
             isTemporary = lasting == null;
-            folder = lasting == null ? Files.createTempDirectory("millrace-iceberg") : lasting;
+            folder = lasting == null ? Files.createTempDirectory("millrace-iceberg") : Path.of(lasting);
         } catch (IOException e) {
             throw Code.OTHER
                     .of("there is no folder for the index ({}); check java.io.tmpdir", e)
