@@ -11,6 +11,7 @@ import dev.millrace.connector.files.JsonLinesSinkConnector;
 import dev.millrace.connector.files.ParquetSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSourceConnector;
+import dev.millrace.connector.parquet.source.ParquetSourceFormat;
 import dev.millrace.connector.roundtrip.Outcome.Result;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
@@ -192,6 +193,7 @@ final class Trip {
         try (var jdbc = new LoggedWarnings(JdbcSinkConnector.class);
                 var csv = new LoggedWarnings(CsvSinkConnector.class);
                 var files = new LoggedWarnings(JsonLinesSinkConnector.class);
+                var parquet = new LoggedWarnings(ParquetSourceFormat.class);
                 var elasticsearch = new LoggedWarnings(ElasticsearchSinkConnector.class);
                 var avro = new LoggedWarnings(AvroConverter.class)) {
             home.create(origin, type);
@@ -203,7 +205,7 @@ final class Trip {
             if (way.format() == Format.WIDENED_AVRO && travelling() > 0) {
                 assertThat(avro.lines()).anyMatch(line -> line.contains(COLUMN + " has several types"));
             }
-            String warning = Stream.of(jdbc, csv, files, elasticsearch)
+            String warning = Stream.of(jdbc, csv, files, parquet, elasticsearch)
                     .flatMap(warnings -> warnings.lines().stream())
                     .filter(line -> line.contains(COLUMN))
                     .findFirst()
