@@ -89,9 +89,13 @@ class KafkaConnectIT {
         relay.throughDatabase("h2", "jdbc.confluent.ConfluentJdbc", "jdbc:h2:" + folder.resolve("h2"));
         relay.throughElasticsearch("index", "elasticsearch.Elasticsearch", elasticsearch.url);
         relay.throughElasticsearch("confluent", "elasticsearch.confluent.ConfluentElasticsearch", elasticsearch.url);
+        deployLake();
         deployPosts();
         deployTransformedNumbers();
         relay.startSources();
+        worker.eventually(
+                () -> assertThat(worker.offsets("lake").findPath("kafka_offset").asLong())
+                        .isPositive());
         relay.awaitAllOrders();
     }
 
@@ -124,6 +128,30 @@ class KafkaConnectIT {
                 aws.access.key.id=tester
                 aws.secret.access.key=tester-password
                 """.formatted(address);
+    }
+
+    /** Without their keys, doubled orders would be further rows. */
+    private static void deployLake() throws IOException {
+        worker.deploy("lake", "iceberg.IcebergSink", "iceberg.warehouse=" + folder.resolve("warehouse"), """
+                topics=orders
+                iceberg.commit.interval.ms=2000
+                iceberg.table.property.write.metadata.delete-after-commit.enabled=false
+                transforms=key
+                transforms.key.type=dev.millrace.connector.transforms.DropKey
+                transforms.key.topics=orders
+                """);
+    }
+
+    private static int rowsInLake() throws IOException {
+        Object url = Sql.rows(
+                        "jdbc:sqlite:" + folder.resolve("warehouse/catalog.db?busy_timeout=60000"),
+                        "SELECT metadata_location FROM iceberg_tables")
+                .get(0)
+                .get("metadata_location");
+        JsonNode snapshots = KafkaWorker.JSON
+                .readTree(Files.readString(Path.of(url.toString().substring("file://".length()))))
+                .path("snapshots");
+        return snapshots.path(snapshots.size() - 1).findPath("total-records").asInt();
     }
 
     private static void deployPosts() throws IOException {
@@ -230,7 +258,8 @@ class KafkaConnectIT {
             List<String> required = new ArrayList<>();
             for (JsonNode setting : worker.send("GET", "/connector-plugins/" + type + "/config")) {
                 String name = setting.get("name").asText();
-                if (setting.get("required").asBoolean()
+                // Only a REST catalog can do without the warehouse.
+                if ((setting.get("required").asBoolean() || name.equals("iceberg.warehouse"))
                         && !Set.of("name", "connector.class").contains(name)) {
                     required.add(name);
                 } else if (Set.of("INT", "LONG").contains(setting.get("type").asText())
@@ -277,6 +306,8 @@ class KafkaConnectIT {
         relay.addOrder();
         relay.awaitAllOrders();
         worker.eventually(() -> assertThat(topics.rows("posts", "text")).containsExactly("before", "during", "after"));
+        worker.eventually(
+                () -> assertThat(rowsInLake()).isEqualTo(relay.orders().size()));
         worker.eventually(() -> assertThat(numbers()).hasSizeGreaterThan(numbersAtStart + 5));
         List<String> numbers = numbers();
         assertThat(numbers)

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
@@ -89,13 +90,30 @@ final class KafkaWorker implements AutoCloseable {
                         settings.toString()));
     }
 
-    /** Adds DuckDB's driver, as the manual tells users of Kafka Connect to do. */
+    /** Adds DuckDB's driver and Iceberg's jars, as the manual tells users of Kafka Connect to do. */
     private Path unpackPlugins() throws Exception {
         Path home = Files.createDirectory(folder.resolve("package"));
         run("tar", "-xzf", Terminal.packageOfThisPlatform().toString(), "-C", home.toString(), "--strip-components=1");
         Path driver = duckDbDriver();
         Files.copy(driver, home.resolve("plugins/millrace-connector-jdbc").resolve(driver.getFileName()));
+        for (Path jar : icebergJars()) {
+            Files.copy(jar, home.resolve("plugins/millrace-connector-iceberg").resolve(jar.getFileName()));
+        }
         return home.resolve("plugins");
+    }
+
+    /** Returns the jars that the manual lists. */
+    private static List<Path> icebergJars() throws IOException {
+        return Pattern.compile("`([a-z.-]+):([\\w-]+):([\\d.]+)`")
+                .matcher(Files.readString(Checkout.ROOT.resolve("docs/connectors/iceberg.md")))
+                .results()
+                .map(jar -> Path.of(
+                        REPOSITORY,
+                        jar.group(1).replace('.', '/'),
+                        jar.group(2),
+                        jar.group(3),
+                        jar.group(2) + "-" + jar.group(3) + ".jar"))
+                .toList();
     }
 
     /** Returns the jar that the plugin was compiled against. The tests' own DuckDB may be another release. */
