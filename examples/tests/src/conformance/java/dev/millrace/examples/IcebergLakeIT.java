@@ -24,7 +24,7 @@ class IcebergLakeIT {
             assertThat(terminal.run(run)).contains(readme.outputs().get(1));
 
             edit(terminal.resolve("iceberg-lake/pipeline.yaml"), "country", "placed");
-            terminal.run("bin/millrace recompute iceberg-lake --yes");
+            terminal.run("bin/millrace recompute ./iceberg-lake --yes");
             assertThat(terminal.run(run)).contains("iceberg-lake-lake: 4 rows in 2 tables, no difference");
         }
     }
