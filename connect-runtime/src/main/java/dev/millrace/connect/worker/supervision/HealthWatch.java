@@ -33,6 +33,9 @@ final class HealthWatch {
     /** The errors of the present trouble. */
     private final Set<Problem> causes = new HashSet<>();
 
+    /** The last look at which the plugin did long work. The rest of that call counts from there. */
+    private long longWorkAtMs;
+
     /** @param shown makes an error fit for the status */
     HealthWatch(@Nullable Trouble inherited, UnaryOperator<Problem> shown) {
         this.health = new HealthState(inherited);
@@ -88,20 +91,22 @@ final class HealthWatch {
     }
 
     /** The wait of the part's own thread comes first: it makes the other threads wait too. */
-    private static Standstill standstill(PluginThread thread, long nowMs) {
+    private Standstill standstill(PluginThread thread, long nowMs) {
         return Objects.requireNonNullElse(
                 ownWait(thread, nowMs), thread.vitals().standstill(nowMs));
     }
 
-    private static @Nullable Standstill ownWait(PluginThread thread, long nowMs) {
-        long sinceMs = thread.busySinceMs();
+    private @Nullable Standstill ownWait(PluginThread thread, long nowMs) {
+
         boolean starts = thread.state() == RunState.UNASSIGNED;
         Vitals.Call call = starts ? Vitals.Call.START : thread.vitals().call();
+        if (call == Vitals.Call.PLUGIN && thread.vitals().doesLongWork()) {
+            longWorkAtMs = nowMs;
+        }
+        long sinceMs = Math.max(thread.busySinceMs(), longWorkAtMs);
         if (nowMs - sinceMs < (starts ? START_MS_MAX : HealthState.STALL_MS)) {
             return null;
         }
-        boolean isExpected = (call == Vitals.Call.POLL && thread.sleeps())
-                || (call == Vitals.Call.PLUGIN && thread.vitals().doesLongWork());
-        return isExpected ? null : new Standstill(call.cause(), sinceMs);
+        return call == Vitals.Call.POLL && thread.sleeps() ? null : new Standstill(call.cause(), sinceMs);
     }
 }
