@@ -55,6 +55,11 @@ public final class LogRelay {
     private SourceEvent.@Nullable Offset aside;
 
     private SourceEvent.Outdated outdated = SourceEvent.Outdated.NONE;
+    /** The last time that the task has told, and that of the reading, whose records may come between later changes. */
+    private SourceEvent.@Nullable Time time;
+
+    private SourceEvent.@Nullable Time roundTime;
+
     private int groupSteps;
     private boolean isInTransaction;
     private boolean isConsistent;
@@ -126,6 +131,7 @@ public final class LogRelay {
         if (aside == null || round == null || isInTransaction) {
             return false;
         }
+        setTime(roundTime);
         if (!round.step()) {
             out.store(aside);
             endRound();
@@ -137,8 +143,14 @@ public final class LogRelay {
         return out.isInGroup() || round.isFull();
     }
 
+    private void setTime(SourceEvent.@Nullable Time next) {
+        if (next != null) {
+            out.setTime(next.epochMicros());
+        }
+    }
+
     private boolean beginsLargeGroup() {
-        return input.peek() instanceof SourceEvent.Changes
+        return (input.peek() instanceof SourceEvent.Changes || input.peek() instanceof SourceEvent.Time)
                 && input.stream().noneMatch(SourceEvent.Commit.class::isInstance);
     }
 
@@ -173,6 +185,9 @@ public final class LogRelay {
             changes.records().forEach(this::change);
         } else if (event instanceof SourceEvent.Offset offset) {
             out.store(offset);
+        } else if (event instanceof SourceEvent.Time next) {
+            time = next;
+            setTime(next);
         } else if (event instanceof SourceEvent.Commit) {
             isInTransaction = false;
             out.endGroup();
@@ -197,6 +212,7 @@ public final class LogRelay {
 
     private void takeForReading(SourceEvent event, Round reading) {
         if (event instanceof SourceEvent.Rows rows) {
+            setTime(roundTime);
             conversion.addRows(rows.records(), reading);
         } else if (event instanceof SourceEvent.Progress progress && reading.sendsAtOnce(progress.topic())) {
             out.store(progress.offset());
@@ -213,12 +229,14 @@ public final class LogRelay {
         } else if (event instanceof SourceEvent.CompareAside compare) {
             reading.include(compare.topics());
             aside = compare.done();
+            roundTime = time;
         }
     }
 
     private void beginRound(SourceEvent.Read read) {
         round = new Round(read.kind(), ports.readings(), offsets, records, out);
         roundTopics = read.topics();
+        roundTime = time;
         round.listen(this::isNews);
         if (read.kind() == SourceEvent.Read.Kind.AMID_CHANGES) {
             round.include(read.topics());

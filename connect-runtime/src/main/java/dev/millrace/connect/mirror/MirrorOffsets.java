@@ -23,7 +23,6 @@ public final class MirrorOffsets implements MirrorOffsetReader {
     private static final String KEY = "key";
     private static final String KEY_TYPES = "types";
     private static final String OTHER_COLUMNS = "columns";
-    private static final String RESEND_PREFIX = "#resend:";
 
     private final Map<Map<String, ?>, Map<String, ?>> own = new ConcurrentHashMap<>();
     private final Map<Map<String, ?>, Map<String, ?>> uncommitted = new HashMap<>();
@@ -69,13 +68,8 @@ public final class MirrorOffsets implements MirrorOffsetReader {
         return new SourceRecord(offset.partition(), offset.value(), topic, null, null);
     }
 
-    /** Returns the source partition whose offset, unless it is empty, has the next comparison send all rows of a topic. */
-    public static Map<String, String> resendPartition(String topic) {
-        return Map.of(Mirror.PARTITION, RESEND_PREFIX + topic);
-    }
-
     boolean isToResend(String topic) {
-        return !last(resendPartition(topic)).isEmpty();
+        return !last(Mirror.resendPartition(topic)).isEmpty();
     }
 
     /** Returns the key that a topic's rows have had. */

@@ -17,6 +17,9 @@ public interface MirrorOutput {
         }
     }
 
+    /** Sets the source's time for the next records. */
+    void setTime(long epochMicros);
+
     void store(SourceEvent.Offset offset);
 
     /** Begins the records that a target applies together, unless such a group is open. */

@@ -96,6 +96,7 @@ public final class MirrorRecords {
         record.headers()
                 .remove(TableDescription.HEADER)
                 .remove(Mirror.TRANSACTION)
+                .remove(Mirror.TIME)
                 .remove(OWNER)
                 .add(owner);
         if (isKeyless(row)) {
@@ -182,7 +183,7 @@ public final class MirrorRecords {
                 && switch (header.key()) {
                     case OWNER, Mirror.ROW, Mirror.REVISION, Mirror.TRANSACTION -> true;
                     case Mirror.KEYLESS, Mirror.ROW_ID, Mirror.REPLACES -> !names(header, topic);
-                    case Mirror.REKEYED ->
+                    case Mirror.REKEYED, Mirror.TIME ->
                         header.value() == null || !new String(header.value(), UTF_8).startsWith(topic + "@");
                     default -> false;
                 };

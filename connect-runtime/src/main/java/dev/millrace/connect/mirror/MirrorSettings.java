@@ -36,7 +36,13 @@ public final class MirrorSettings {
                         ConfigDef.Type.BOOLEAN,
                         true,
                         ConfigDef.Importance.LOW,
-                        "Whether a mirror that follows reads its database's log, where it can.");
+                        "Whether a mirror that follows reads its database's log, where it can.")
+                .define(
+                        Mirror.HISTORY,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        ConfigDef.Importance.LOW,
+                        "Whether a mirror sends each version of a row with its time, for a sink with history.enable. A pipeline sets it.");
     }
 
     /** @throws ConnectException when one task would not see all rows, or its offsets could tell of other records than its topics have */

@@ -253,7 +253,7 @@ public final class Round {
             out.store(table.done);
         }
         if (resends) {
-            out.store(new SourceEvent.Offset(MirrorOffsets.resendPartition(topic), Map.of()));
+            out.store(new SourceEvent.Offset(Mirror.resendPartition(topic), Map.of()));
         }
         return false;
     }

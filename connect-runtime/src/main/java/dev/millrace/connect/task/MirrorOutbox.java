@@ -56,6 +56,9 @@ public final class MirrorOutbox implements MirrorOutput {
     private final Set<String> uncommittedTopics = new HashSet<>();
     private @Nullable Map<String, ?> lastOffset;
     private @Nullable Header group;
+    /** Null unless the mirror feeds a history. */
+    private @Nullable Long timeMicros;
+
     private long lastGroup;
     private long transactionStartMs;
     private boolean mustCommit;
@@ -88,6 +91,9 @@ public final class MirrorOutbox implements MirrorOutput {
         if (group != null) {
             record.headers().add(group);
         }
+        if (timeMicros != null) {
+            record.headers().add(timeOf(record.topic()));
+        }
         changes.add(new Row(origin, record));
     }
 
@@ -101,7 +107,19 @@ public final class MirrorOutbox implements MirrorOutput {
         if (group != null) {
             records.addHeader(group);
         }
+        if (timeMicros != null) {
+            records.addHeader(timeOf(records.topic()));
+        }
         changes.add(new Rows(Collections.nCopies(records.size(), origin), records));
+    }
+
+    @Override
+    public void setTime(long epochMicros) {
+        timeMicros = epochMicros;
+    }
+
+    private Header timeOf(String topic) {
+        return new RecordHeader(Mirror.TIME, (topic + "@" + timeMicros).getBytes(UTF_8));
     }
 
     private void note(SourceRecord origin, String topic, int records) {

@@ -49,6 +49,10 @@ public final class MirrorSource {
         instance.start(task, new SourceContext(settings, context.offsetStorageReader(), null, metrics));
     }
 
+    boolean feedsHistory() {
+        return Mirror.feedsHistory(context.configs());
+    }
+
     boolean isReading() {
         return instance.isStarted();
     }

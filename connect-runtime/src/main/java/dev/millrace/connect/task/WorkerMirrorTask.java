@@ -11,6 +11,7 @@ import dev.millrace.rows.contract.SourceEvent;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -178,6 +179,9 @@ public final class WorkerMirrorTask implements WorkerTask {
         startsOver = false;
         completenessAtEnd = Completeness.UNFINISHED;
         ports.outbox().onRestart();
+        if (ports.source().feedsHistory()) {
+            ports.outbox().setTime(TimeUnit.MILLISECONDS.toMicros(nowMs));
+        }
         conversion.begin(false);
         round = new Round(
                 SourceEvent.Read.Kind.WHOLE,

@@ -175,7 +175,7 @@ class ComparisonTest {
     @Test
     void a_table_to_resend_gets_all_rows_once_and_those_without_a_key_are_deleted_first() {
         round("1=bolt", "nut", "nut");
-        offsets.put(new SourceEvent.Offset(MirrorOffsets.resendPartition("t"), Map.of("due", true)));
+        offsets.put(new SourceEvent.Offset(Mirror.resendPartition("t"), Map.of("due", true)));
 
         assertThat(round("1=bolt", "nut", "nut")).containsExactly("-#1", "-#0", "1=bolt", "nut", "nut");
         assertThat(round("1=bolt", "nut", "nut")).isEmpty();

@@ -61,4 +61,9 @@ final class TopicOutput implements MirrorOutput {
 
     @Override
     public void commit() {}
+
+    @Override
+    public void setTime(long epochMicros) {
+        sent.add("@" + epochMicros);
+    }
 }

@@ -59,7 +59,7 @@ record ExpiryRound(
         Optional<TopicKind> present = TopicKind.of(settings.own());
         try {
             Optional<TopicKind> wanted = (TopicKind.isOpenIn(settings.own()) ? scope.kindOf(topic) : present)
-                    .map(kind -> kinds.resolve(topic, kind));
+                    .map(kind -> scope.forReaders(topic, kinds.resolve(topic, kind)));
             if (wanted.isPresent() && !wanted.equals(present)) {
                 kinds.change(topic, wanted.get());
                 LOG.info("Changed topic {} to {}", topic, wanted.get().effect());

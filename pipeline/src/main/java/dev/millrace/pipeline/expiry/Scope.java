@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.Outline;
+import dev.millrace.rows.connect.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +23,13 @@ import java.util.Optional;
  *
  * @param claims topics, and prefixes with a final {@code *}
  * @param sources the config of a source that has written the topic, by topic
+ * @param histories the readers that keep each version of a row
  */
-record Scope(List<String> claims, Map<String, Map<String, String>> sources, List<Subscriber> readers) {
+record Scope(
+        List<String> claims,
+        Map<String, Map<String, String>> sources,
+        List<Subscriber> readers,
+        List<Subscriber> histories) {
 
     /** @param ofRun the sinks and jobs of this process's run, also those in other processes */
     static Scope of(ConnectWorker worker, List<Subscriber> ofRun) {
@@ -40,15 +46,26 @@ record Scope(List<String> claims, Map<String, Map<String, String>> sources, List
         WorkerStorage storage = worker.worker().storage();
         Map<String, Map<String, String>> sources = new HashMap<>();
         List<Subscriber> readers = new ArrayList<>(ofRun);
+        List<Subscriber> histories = new ArrayList<>();
         for (ConnectorPlan part : storage.plan().image().connectors().values()) {
             Subscriber reader = DeployedPart.readerOf(part, outlines.getOrDefault(part.name(), Outline.EMPTY));
             if (reader != null) {
                 readers.add(reader);
+                if (History.isEnabled(part.config())) {
+                    histories.add(reader);
+                }
             } else {
                 storage.statuses().topics(part.name()).forEach(topic -> sources.put(topic, part.config()));
             }
         }
-        return new Scope(claims, sources, readers);
+        return new Scope(claims, sources, readers, histories);
+    }
+
+    /** Keeps compaction from the topics of a history, which the pipeline of their writer may not know of. */
+    TopicKind forReaders(String topic, TopicKind kind) {
+        return kind == TopicKind.TABLE && histories.stream().anyMatch(reader -> reader.reads(topic))
+                ? TopicKind.ARCHIVE
+                : kind;
     }
 
     boolean writes(String topic) {

@@ -20,6 +20,9 @@ public final class Mirror {
     /** The setting by which a mirror that follows does without its database's log. */
     public static final String USES_LOG = "mirror.log";
 
+    /** The setting by which a mirror sends each version that its log has, and gives its records the header {@link #TIME}. */
+    public static final String HISTORY = "mirror.history";
+
     /** The worker's setting for whether the name of a replication slot depends on the cluster. */
     public static final String SLOT_PER_CLUSTER = "mirror.slot.per.cluster";
 
@@ -49,6 +52,9 @@ public final class Mirror {
 
     /** The header of the tombstones for all rows of a table that has got another key, with TOPIC@NUMBER for that change. All rows follow. */
     public static final String REKEYED = "__mirror.rekeyed";
+
+    /** The header with the time of a record's transaction or comparison, as TOPIC@MICROSECONDS. */
+    public static final String TIME = "__mirror.time";
 
     /** The header of a keyless row's tombstone with that row, as a sink has got it. */
     public static final String ROW = "__mirror.row";
@@ -90,6 +96,11 @@ public final class Mirror {
         return Map.of(PARTITION, TABLE_PREFIX + topic);
     }
 
+    /** Returns the source partition whose offset, unless it is empty, has the next comparison send all rows of a topic. */
+    public static Map<String, String> resendPartition(String topic) {
+        return Map.of(PARTITION, "#resend:" + topic);
+    }
+
     /** Returns the source partition whose offset says whether the mirror sees all rows of a topic's table. */
     public static Map<String, String> visibilityPartition(String topic) {
         return Map.of(PARTITION, "#visible:" + topic);
@@ -103,6 +114,10 @@ public final class Mirror {
 
     public static boolean isEnabled(Map<String, ?> settings) {
         return String.valueOf(settings.get(ENABLE)).strip().equalsIgnoreCase("true");
+    }
+
+    public static boolean feedsHistory(Map<String, ?> settings) {
+        return String.valueOf(settings.get(HISTORY)).strip().equalsIgnoreCase("true");
     }
 
     public static boolean hasRowId(ConnectRecord<?> record) {

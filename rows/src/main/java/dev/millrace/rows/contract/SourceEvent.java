@@ -28,6 +28,9 @@ public sealed interface SourceEvent {
     /** Announces that the task follows a log, and so has no end. It is the first event, and alone in its batch. */
     record Follow() implements SourceEvent {}
 
+    /** Sets the source's time for the next changes, or for the rows of the next reading or comparison. Only a mirror for a history needs it. */
+    record Time(long epochMicros) implements SourceEvent {}
+
     /** Whole rows and tombstones, in the order of the log. */
     record Changes(List<SourceRecord> records) implements SourceEvent {}
 

@@ -6,6 +6,7 @@ import dev.millrace.connector.iceberg.config.SinkSettings;
 import dev.millrace.connector.iceberg.sink.IcebergTarget;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.history.HistoryTarget;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
@@ -98,7 +99,7 @@ public final class IcebergSinkConnector extends SinkConnector implements TableSi
     @Override
     public SinkTarget openTarget(Map<String, String> settings) {
         SinkConfig config = withLibraries(settings);
-        return new IcebergTarget(config);
+        return config.keepsHistory() ? new HistoryTarget(new IcebergTarget(config)) : new IcebergTarget(config);
     }
 
     @Override

@@ -6,6 +6,9 @@ import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.connector.jdbc.sink.SinkSettings;
 import dev.millrace.connector.jdbc.sink.TargetCheck;
 import dev.millrace.connector.support.Translation;
+import dev.millrace.rows.connect.history.History;
+import dev.millrace.rows.connect.history.HistoryTarget;
+import dev.millrace.rows.connect.history.VersionRecords;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
@@ -83,16 +86,23 @@ public class JdbcSinkConnector extends SinkConnector implements TableSink, Table
 
     @Override
     public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
-        return new JdbcSinkConfig(translation.apply(settings)).rowIdentity();
+        return History.isEnabled(settings)
+                ? SinkRecord::key
+                : new JdbcSinkConfig(translation.apply(settings)).rowIdentity();
     }
 
     @Override
     public List<Problem> check(Map<String, String> settings, List<Table> tables) {
-        return TargetCheck.mismatches(translation.apply(settings), tables);
+        return TargetCheck.mismatches(
+                translation.apply(settings),
+                History.isEnabled(settings)
+                        ? tables.stream().map(VersionRecords::of).toList()
+                        : tables);
     }
 
     @Override
     public SinkTarget openTarget(Map<String, String> settings) {
-        return new JdbcTarget(translation.apply(settings));
+        var target = new JdbcTarget(translation.apply(settings));
+        return History.isEnabled(settings) ? new HistoryTarget(target) : target;
     }
 }

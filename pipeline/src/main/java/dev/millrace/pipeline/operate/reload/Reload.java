@@ -131,8 +131,10 @@ public final class Reload implements Operation {
         }
         Set<String> resent = new TreeSet<>(topics);
         resent.removeAll(emptied);
+        // Without its offset, a table's changes are left out until it has been read.
+        Set<String> forgotten = Mirror.feedsHistory(mirror.source.config()) ? emptied : topics;
         Set<Map<String, String>> offsets = Stream.concat(
-                        topics.stream().map(Mirror::tablePartition),
+                        forgotten.stream().map(Mirror::tablePartition),
                         emptied.stream().map(topic -> Map.of(Mirror.PARTITION, topic)))
                 .collect(Collectors.toSet());
         return new SourceReset(mirror.source, emptied, resent, offsets::contains);

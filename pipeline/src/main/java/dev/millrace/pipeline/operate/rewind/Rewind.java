@@ -22,6 +22,7 @@ import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.pipeline.operate.purge.BrokerCleanup;
 import dev.millrace.pipeline.operate.purge.SchemaCleanup;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.streams.evolution.TopicRole;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -194,6 +195,9 @@ public final class Rewind {
         try (OldRows rows = open(sink)) {
             if (rows != null) {
                 check(rows, sink, topics);
+                if (History.isEnabled(sink.config()) && !suspension.connectors().contains(name)) {
+                    topics.forEach(topic -> rows.requireRead(topic, worker.targetState(name) == TargetState.RUNNING));
+                }
             } else if (worker.targetState(name) == TargetState.STOPPED) {
                 warnings.add(
                         name

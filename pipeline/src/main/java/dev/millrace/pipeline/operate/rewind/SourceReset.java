@@ -1,11 +1,11 @@
 package dev.millrace.pipeline.operate.rewind;
 
-import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.deployment.Footprints;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Trait;
 import java.util.HashMap;
@@ -46,15 +46,14 @@ public record SourceReset(
                     source.connector(),
                     new ConnectorOffsets(resent.stream()
                             .map(topic -> new ConnectorOffsets.Entry(
-                                    new HashMap<>(MirrorOffsets.resendPartition(topic)),
-                                    new HashMap<>(Map.of("due", true))))
+                                    new HashMap<>(Mirror.resendPartition(topic)), new HashMap<>(Map.of("due", true))))
                             .toList()));
         }
     }
 
     boolean isRead(ConnectWorker worker) {
         Set<Map<String, String>> requests =
-                resent.stream().map(MirrorOffsets::resendPartition).collect(Collectors.toSet());
+                resent.stream().map(Mirror::resendPartition).collect(Collectors.toSet());
         return worker.worker().startOrder().behind(List.of(source.connector())).isEmpty()
                 && worker.offsets(source.connector()).offsets().stream()
                         .noneMatch(entry -> requests.contains(entry.partition())

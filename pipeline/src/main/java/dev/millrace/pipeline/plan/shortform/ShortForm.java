@@ -226,6 +226,9 @@ public final class ShortForm {
                 throw entry.at("path").error(other.place() + " writes the same file: choose another path");
             }
         }
+        if (Histories.addTo(sink, sources, pipeline)) {
+            retention.addHistory(sink::reads);
+        }
         Expressions.addTo(sink);
         jobOutputs.addTo(sink).forEach(retention::addReadAgain);
         boolean keepsLastRows = mirrors.addSink(sink);

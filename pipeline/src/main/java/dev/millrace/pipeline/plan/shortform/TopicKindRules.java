@@ -37,6 +37,7 @@ final class TopicKindRules {
 
     private final List<Written> written = new ArrayList<>();
     private final List<Predicate<Topics>> readersOfEachRecord = new ArrayList<>();
+    private final List<Predicate<Topics>> histories = new ArrayList<>();
     private final Set<String> tablesOfJobs = new HashSet<>();
     private final List<Topics> mirrored = new ArrayList<>();
     private final Set<String> readAgain = new HashSet<>();
@@ -63,6 +64,9 @@ final class TopicKindRules {
     void addSource(Writer writer, SourceEnd type, Map<String, String> config) {
         KeyKind keys = Mirror.isEnabled(config) ? KeyKind.NAMED : PlannedTopics.keys(type, config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
+        if (Mirror.feedsHistory(config)) {
+            addHistory(topics -> writer.known().stream().anyMatch(topics::overlaps));
+        }
         if (Mirror.isEnabled(config) && config.containsKey(type.urlSetting())) {
             mirrored.addAll(writer.known());
         }
@@ -75,6 +79,12 @@ final class TopicKindRules {
 
     void addAppending(Predicate<Topics> reads) {
         readersOfEachRecord.add(reads);
+    }
+
+    /** Adds a sink that needs each version of a row, however long it is down. */
+    void addHistory(Predicate<Topics> reads) {
+        histories.add(reads);
+        addAppending(reads);
     }
 
     /** Adds a topic that a sink reads from its beginning at each start, for the last row of each key. */
@@ -138,6 +148,9 @@ final class TopicKindRules {
 
     /** A family's prefix may begin the names of other parts' topics too, so it counts last. */
     private Optional<TopicKind> kindOf(String name) {
+        if (histories.stream().anyMatch(reads -> reads.test(Topics.one(name)))) {
+            return Optional.of(TopicKind.ARCHIVE);
+        }
         if (readAgain.contains(name)) {
             return Optional.of(TopicKind.TABLE);
         }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.iceberg.config;
 
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.rows.contract.end.SinkEnd;
@@ -28,7 +29,9 @@ public final class IcebergSinkEnd extends SinkEnd {
                         SinkSettings.TABLE,
                         "table",
                         SinkSettings.PARTITION,
-                        "partition"));
+                        "partition",
+                        History.ENABLE,
+                        "history"));
     }
 
     /** A warehouse in a bucket is a {@code url}, as for files. */

@@ -5,6 +5,7 @@ import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.connector.support.SettingValues;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.contract.end.Topics;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -158,6 +159,10 @@ public final class SinkConfig {
 
     public boolean refillsLostTables() {
         return settings.getString(SinkSettings.OFFSET_RESET).equals("earliest");
+    }
+
+    public boolean keepsHistory() {
+        return settings.getBoolean(History.ENABLE);
     }
 
     public boolean maintains() {

@@ -2,6 +2,7 @@ package dev.millrace.connector.iceberg.config;
 
 import dev.millrace.connector.parquet.type.DecimalTypes;
 import dev.millrace.connector.storage.Stores;
+import dev.millrace.rows.connect.history.History;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -100,6 +101,7 @@ public final class SinkSettings {
                                 ConfigDef.ValidString.in("check", "keep", "replace"),
                                 Importance.MEDIUM,
                                 "The action when a new topic finds rows in its table: keep them, replace them, or check, which stops if rows could be lost or doubled.")
+                        .define(History.ENABLE, ConfigDef.Type.BOOLEAN, false, Importance.MEDIUM, History.DOC)
                         .define(
                                 MAINTENANCE,
                                 ConfigDef.Type.BOOLEAN,

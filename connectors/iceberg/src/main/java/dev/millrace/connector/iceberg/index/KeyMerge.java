@@ -2,23 +2,24 @@ package dev.millrace.connector.iceberg.index;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Utils;
 import org.roaringbitmap.RoaringBitmap;
 
-/** Finds the rows that changes delete, in one pass over the changed keys in the order of their hashes. It holds a block of each run, and the rows of one key. */
+/** Brings the rows and the changes of each changed key together, in one pass in the order of their hashes. It holds a block of each run. */
 public final class KeyMerge implements AutoCloseable {
+    /** Takes the entries of one key. A file is known by its deleted positions, to which an implementation adds. */
+    public interface Rows {
+        void onEarlier(RoaringBitmap deleted, int position) throws IOException;
 
-    private record Row(RoaringBitmap deleted, int position) {
-        void delete() {
-            deleted.add(position);
-        }
+        /** Follows all earlier rows, in the order of the changes. See {@link KeyEntry#change}. */
+        void onChange(RoaringBitmap deleted, int position, long change) throws IOException;
     }
 
     private final List<FileChannel> channels = new ArrayList<>();
@@ -46,16 +47,17 @@ public final class KeyMerge implements AutoCloseable {
         }
     }
 
-    public void run() throws IOException {
-        // The live rows with one prefix, by the rest of their hash. Nearly always there is one key.
-        Map<Long, Queue<Row>> live = new HashMap<>(2);
+    public void run(Supplier<Rows> ofNewKey) throws IOException {
+        // The keys with one prefix, by the rest of their hash. Nearly always there is one.
+        Map<Long, Rows> keys = new HashMap<>(2);
+        Function<RunCursor, Rows> rowsOf = entry -> keys.computeIfAbsent(entry.low, first -> ofNewKey.get());
         while (!changes.isEmpty()) {
             long prefix = changes.element().prefix;
-            live.clear();
-            findEarlier(prefix, live);
+            keys.clear();
+            findEarlier(prefix, rowsOf);
             while (!changes.isEmpty() && changes.element().prefix == prefix) {
                 RunCursor change = changes.remove();
-                apply(change, rowsOf(change, live));
+                rowsOf.apply(change).onChange(change.deleted, change.position, change.change);
                 if (change.next()) {
                     changes.add(change);
                 }
@@ -63,32 +65,15 @@ public final class KeyMerge implements AutoCloseable {
         }
     }
 
-    private void findEarlier(long prefix, Map<Long, Queue<Row>> live) throws IOException {
+    private void findEarlier(long prefix, Function<RunCursor, Rows> rowsOf) throws IOException {
         while (!earlier.isEmpty() && earlier.element().prefix <= prefix) {
             RunCursor row = earlier.remove();
             if (row.prefix == prefix && !row.deleted.contains(row.position)) {
-                rowsOf(row, live).add(new Row(row.deleted, row.position));
+                rowsOf.apply(row).onEarlier(row.deleted, row.position);
             }
             if (row.prefix == prefix ? row.next() : row.seek(prefix)) {
                 earlier.add(row);
             }
-        }
-    }
-
-    private static Queue<Row> rowsOf(RunCursor entry, Map<Long, Queue<Row>> live) {
-        return live.computeIfAbsent(entry.low, first -> new ArrayDeque<>(1));
-    }
-
-    private static void apply(RunCursor change, Queue<Row> rows) {
-        Effect effect = KeyEntry.effect(change.change);
-        if (effect == Effect.REPLACE || effect == Effect.DELETE) {
-            rows.forEach(Row::delete);
-            rows.clear();
-        } else if (effect == Effect.DELETE_ONE && rows.size() > KeyEntry.staying(change.change)) {
-            rows.remove().delete();
-        }
-        if (effect.hasRow()) {
-            rows.add(new Row(change.deleted, change.position));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.millrace.connector.iceberg.config.SinkConfig;
 import dev.millrace.connector.iceberg.index.KeyFile;
 import dev.millrace.connector.iceberg.table.OutdatedException;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.history.VersionRecords;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
@@ -58,6 +59,8 @@ public final class IcebergWriter implements TableWriter {
     private final Assignment assignment;
     private final BadRecords badRecords;
     private final Maintenance maintenance;
+    /** Null unless the sink keeps a history. */
+    private final @Nullable VersionRecords versions;
 
     /** The first offsets of the gathered records. */
     private final Map<TopicPartition, Long> uncommitted = new HashMap<>();
@@ -83,6 +86,7 @@ public final class IcebergWriter implements TableWriter {
         this.assignment = new Assignment(config, worker);
         this.badRecords = new BadRecords(context.errantRecordReporter());
         this.maintenance = new Maintenance(config);
+        this.versions = config.keepsHistory() ? new VersionRecords(clock) : null;
         worker.requestWholeTransactions();
         worker.preferBatches();
         worker.figures().setGathering(() -> Math.max(0, clock.millis() - gatheringSinceMs));
@@ -114,7 +118,11 @@ public final class IcebergWriter implements TableWriter {
             }
             noteStarts(records);
             if (isSynced) {
-                take(records, step);
+                take(
+                        versions == null
+                                ? records
+                                : records.stream().map(versions::of).toList(),
+                        step);
                 return;
             }
             dropGathered();
@@ -127,6 +135,7 @@ public final class IcebergWriter implements TableWriter {
 
     /** Sends the worker back to the first records that the tables lack, and names the topics whose rows are being replaced. */
     private void sync() {
+        contact.onLongWork(this); // It loads each table of the namespace.
         Map<TopicPartition, Long> starts = assignment.rewinds(tables.all());
         uncommitted.forEach((partition, offset) -> starts.merge(partition, offset, Math::min));
         context.offset(starts);
@@ -189,6 +198,9 @@ public final class IcebergWriter implements TableWriter {
 
     private void takeRecord(SinkRecord record) throws IOException {
         SinkTable table = tables.of(record);
+        if (!table.exists()) {
+            contact.onLongWork(this); // A catalog may take ten seconds for a new table.
+        }
         TopicProgress progress = progressOf(table, record);
         if (progress.has(record)) {
             return;
@@ -204,7 +216,7 @@ public final class IcebergWriter implements TableWriter {
 
     /** A mirror sends all rows again in the step in which a column gets another type. */
     private boolean resendsRows(TopicProgress progress) {
-        return openStep != null && progress.isOwner();
+        return openStep != null && progress.isOwner() && versions == null;
     }
 
     private TopicProgress progressOf(SinkTable table, SinkRecord record) throws IOException {

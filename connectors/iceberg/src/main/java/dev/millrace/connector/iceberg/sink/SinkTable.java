@@ -16,6 +16,8 @@ import dev.millrace.connector.iceberg.type.Columns;
 import dev.millrace.connector.iceberg.type.Evolution;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.history.History;
+import dev.millrace.rows.connect.history.VersionRecords;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
@@ -39,6 +41,9 @@ final class SinkTable implements AutoCloseable {
 
     private static final int FORMAT_VERSION = 2;
     private static final Duration TAG_TIME = Duration.ofDays(30);
+
+    /** The key in the state of a history table. */
+    private static final List<String> HISTORY_KEY = List.of(History.KEY_HASH);
 
     final LakeTable stored;
 
@@ -65,7 +70,7 @@ final class SinkTable implements AutoCloseable {
         this.stored = stored;
         this.config = config;
         this.sink = config.sink();
-        this.pending = new PendingChanges(stored);
+        this.pending = new PendingChanges(stored, config.keepsHistory());
         this.mapper = newMapper();
         adopt(stored.load());
     }
@@ -125,10 +130,12 @@ final class SinkTable implements AutoCloseable {
     TopicProgress progressOf(String topic, String topicId, @Nullable SinkRecord first) throws IOException {
         TopicProgress progress = topics.get(topic);
         if (progress == null) {
+            requireSameKind();
             var feed = new Feed(sink, topic, topicId, config.ownsTable(topic), false, Map.of());
-            Long keylessRow = first == null || first.value() == null || RecordMapper.hasKey(first)
-                    ? null
-                    : TopicProgress.hashOf(first);
+            Long keylessRow =
+                    first == null || first.value() == null || config.keepsHistory() || RecordMapper.hasKey(first)
+                            ? null
+                            : TopicProgress.hashOf(first);
             TableState seen = withPendingFeeds(state);
             Claim claim = Claim.of(stored.name(), seen, feed, keylessRow, config.existingRows());
             if (claim == Claim.REPEAT) {
@@ -140,17 +147,27 @@ final class SinkTable implements AutoCloseable {
                         stored.tag(newest(), TAG_TIME),
                         TAG_TIME.toDays());
             }
-            if (claim == Claim.REPLACE || claim == Claim.REPEAT) {
+            Feed continued = claim == Claim.CONTINUE
+                    ? feed.withMarks(requireNonNull(seen.feed(sink, topic)).marks())
+                    : feed;
+            boolean rereadsHistory = config.keepsHistory()
+                    && claim == Claim.CONTINUE
+                    && feed.owner()
+                    && continued.marks().values().stream().allMatch(mark -> mark.offset() == 0);
+            if (claim == Claim.REPLACE || claim == Claim.REPEAT || rereadsHistory) {
                 truncate();
             }
-            progress = new TopicProgress(
-                    claim == Claim.CONTINUE
-                            ? feed.withMarks(
-                                    requireNonNull(seen.feed(sink, topic)).marks())
-                            : feed);
+            progress = new TopicProgress(continued);
             topics.put(topic, progress);
         }
         return progress;
+    }
+
+    private void requireSameKind() {
+        boolean hasHistory = state.key().equals(HISTORY_KEY);
+        if (base != null && (config.keepsHistory() ? base.schema().findField(History.KEY_HASH) == null : hasHistory)) {
+            throw History.mismatch(stored.name(), hasHistory);
+        }
     }
 
     private TableState withPendingFeeds(TableState committed) {
@@ -185,7 +202,12 @@ final class SinkTable implements AutoCloseable {
         }
         if (isPrepared || prepare(record)) {
             Change change = mapper.map(record, rule(resendsRows));
-            if (change != null) {
+            if (change != null && config.keepsHistory()) {
+                pending.addVersion(
+                        change,
+                        VersionRecords.timesOf(record),
+                        requireNonNull(base).spec());
+            } else if (change != null) {
                 pending.add(change, requireNonNull(base).spec());
             }
         }
@@ -222,6 +244,8 @@ final class SinkTable implements AutoCloseable {
     Evolution.Rule rule(boolean resendsRows) {
         if (!isOurs) {
             return Evolution.Rule.KEEP;
+        } else if (config.keepsHistory() && state.rows() > 0) {
+            return fallbacks.getOrDefault(stored.name(), Evolution.Rule.JOIN);
         } else if (!pending.hasRows() && (base == null || pending.truncates())) {
             return Evolution.Rule.RESET;
         }
@@ -290,7 +314,8 @@ final class SinkTable implements AutoCloseable {
         TableState next = withPendingFeeds(TableState.of(version).onCount(contents.rows()));
         edit.apply(contents);
         applyPending(contents);
-        next = next.afterCommit(mapper.key(), contents.rows());
+        next = next.afterCommit(
+                config.keepsHistory() || state.key().equals(HISTORY_KEY) ? HISTORY_KEY : mapper.key(), contents.rows());
         contents.commit(next.toJson());
         fallbacks.remove(stored.name(), Evolution.Rule.TEXT);
         // A new column may be that of a partition field.
@@ -322,7 +347,7 @@ final class SinkTable implements AutoCloseable {
     @Override
     public void close() {
         pending.close();
-        pending = new PendingChanges(stored);
+        pending = new PendingChanges(stored, config.keepsHistory());
         mapper = newMapper();
         topics.clear();
         isChanged = false;

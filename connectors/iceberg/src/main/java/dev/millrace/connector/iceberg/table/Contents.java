@@ -7,7 +7,9 @@ import dev.millrace.connector.iceberg.type.Columns;
 import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
@@ -16,6 +18,7 @@ import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.SnapshotUpdate;
+import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.io.CloseableIterable;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
@@ -52,6 +55,23 @@ public final class Contents {
     /** Returns the files that have rows left. */
     List<LiveFile> files() {
         return files.stream().filter(file -> file.rows() > 0).toList();
+    }
+
+    /** Returns those that are new, or whose statistics allow a row that meets a condition. */
+    List<LiveFile> files(Expression condition) throws IOException {
+        Set<String> found = new HashSet<>();
+        try (CloseableIterable<FileScanTask> tasks =
+                staged.table().newScan().filter(condition).planFiles()) {
+            tasks.forEach(task -> found.add(task.file().location()));
+        }
+        return files().stream()
+                .filter(file -> file.addedWith != null || found.contains(file.data.location()))
+                .toList();
+    }
+
+    /** Begins new files with the present columns and partitions. */
+    Segment newSegment() {
+        return new Segment(table, staged.current().spec(), columns, List.of());
     }
 
     public Columns columns() {
@@ -97,7 +117,7 @@ public final class Contents {
 
     /** Moves the rows of some files to new ones, with the present columns and partitions. */
     void rewrite(List<LiveFile> old) throws IOException {
-        try (var segment = new Segment(table, staged.current().spec(), columns, List.of())) {
+        try (Segment segment = newSegment()) {
             scan(old, row -> {
                 segment.add(new Change(columns, Effect.ADD, List.of(), row, 0));
                 return true;

@@ -3,13 +3,17 @@ package dev.millrace.connector.iceberg.table;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connector.iceberg.file.UnfitRowsException;
+import dev.millrace.connector.iceberg.index.Effect;
 import dev.millrace.connector.iceberg.type.Columns;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.history.History;
+import dev.millrace.rows.connect.history.Timeline;
 import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.apache.iceberg.PartitionSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +24,19 @@ public final class PendingChanges implements AutoCloseable {
     private static final long TRUSTED_MS = Duration.ofHours(1).toMillis();
 
     private final LakeTable table;
+    private final boolean keepsHistory;
     private final List<Segment> segments = new ArrayList<>();
     private @Nullable Segment last;
     private long firstChangeMs;
     private boolean truncates;
     private boolean mayBeCommitted;
 
-    public PendingChanges(LakeTable table) {
+    // Of a history.
+    private Timeline.Times times = Timeline.Times.OF_RECORDS;
+    private long earliest = Long.MAX_VALUE;
+
+    public PendingChanges(LakeTable table, boolean keepsHistory) {
+        this.keepsHistory = keepsHistory;
         this.table = table;
     }
 
@@ -38,7 +48,7 @@ public final class PendingChanges implements AutoCloseable {
         return truncates;
     }
 
-    /** Deletes all rows so far, committed or not. */
+    /** Deletes all rows so far, committed or not. In a history, this only ends the versions that don't come again before the commit. */
     public void truncate() {
         close();
         truncates = true;
@@ -52,6 +62,14 @@ public final class PendingChanges implements AutoCloseable {
             segments.add(last);
         }
         last.add(change);
+    }
+
+    /** Adds the row for a record of {@link dev.millrace.rows.connect.history.VersionRecords}. */
+    public void addVersion(Change row, Timeline.Times ofRecord, PartitionSpec spec) throws IOException, ValueException {
+        Columns columns = row.columns();
+        add(new Change(columns, Effect.REPLACE, List.of(columns.placeOf(History.KEY_HASH)), row.row(), 0), spec);
+        earliest = Math.min(earliest, (Long) requireNonNull(row.row()[columns.placeOf(History.FROM)]));
+        times = ofRecord;
     }
 
     public boolean takesBatch(Change like) {
@@ -75,11 +93,10 @@ public final class PendingChanges implements AutoCloseable {
         if (table.nowMs() - firstChangeMs > TRUSTED_MS) {
             requireFiles();
         }
-        if (truncates) {
-            contents.files().forEach(LiveFile::deleteAll);
-        }
-        for (Segment segment : segments) {
-            segment.applyTo(contents);
+        if (keepsHistory) {
+            applyVersions(contents);
+        } else {
+            applyRows(contents);
         }
         if (!columns.former().isEmpty()) {
             List<LiveFile> outdated = contents.files().stream()
@@ -92,6 +109,22 @@ public final class PendingChanges implements AutoCloseable {
             contents.rewrite(outdated);
         }
         mayBeCommitted = true;
+    }
+
+    private void applyRows(Contents contents) throws IOException {
+        if (truncates) {
+            contents.files().forEach(LiveFile::deleteAll);
+        }
+        for (Segment segment : segments) {
+            segment.applyTo(contents);
+        }
+    }
+
+    private void applyVersions(Contents contents) throws IOException {
+        var rules = new Timeline.Rules(times, truncates, TimeUnit.MILLISECONDS.toMicros(table.nowMs()));
+        try (var merge = new HistoryMerge(table, contents, rules)) {
+            merge.apply(segments, earliest);
+        }
     }
 
     private void requireFiles() throws IOException {

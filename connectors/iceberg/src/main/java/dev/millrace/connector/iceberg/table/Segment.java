@@ -8,6 +8,7 @@ import dev.millrace.connector.iceberg.index.KeyFile;
 import dev.millrace.connector.iceberg.index.KeyFileWriter;
 import dev.millrace.connector.iceberg.index.KeyHasher;
 import dev.millrace.connector.iceberg.index.KeyMerge;
+import dev.millrace.connector.iceberg.index.LiveRows;
 import dev.millrace.connector.iceberg.type.Columns;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.contract.batch.RowBatch;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.PartitionSpec;
@@ -146,9 +148,14 @@ final class Segment implements AutoCloseable {
 
     /** Adds the finished files to the contents, and deletes the rows there that the changes replace. */
     void applyTo(Contents contents) throws IOException {
+        applyTo(contents, contents.files(), LiveRows::new);
+    }
+
+    /** Adds the finished files to the contents, and merges their keys with those of some earlier files. */
+    void applyTo(Contents contents, List<LiveFile> earlierFiles, Supplier<KeyMerge.Rows> ofNewKey) throws IOException {
         try (var merge = new KeyMerge()) {
             if (hasKey()) {
-                for (LiveFile earlier : contents.files()) {
+                for (LiveFile earlier : earlierFiles) {
                     merge.addEarlier(index(earlier.data), earlier.deleted);
                 }
             }
@@ -161,7 +168,7 @@ final class Segment implements AutoCloseable {
             for (KeyFile keys : deletes) {
                 merge.addChanges(keys, new RoaringBitmap());
             }
-            merge.run();
+            merge.run(ofNewKey);
         }
     }
 

@@ -59,4 +59,8 @@ public record Columns(
                 .toList();
         return new Columns(new Schema(all, schema.identifierFieldIds()), lastId, pinned, former, isNarrowed);
     }
+
+    public int placeOf(String name) {
+        return fields().indexOf(schema.findField(name));
+    }
 }

@@ -54,7 +54,7 @@ class KeyMergeTest {
             merge.addEarlier(earlier.finish(), ofEarlier);
             merge.addChanges(added.finish(), ofAdded);
             merge.addChanges(deletes.finish(), new RoaringBitmap());
-            merge.run();
+            merge.run(LiveRows::new);
         }
         assertThat(ofEarlier.toArray()).isEqualTo(changedKeys.toArray());
         assertThat(ofAdded.toArray()).isEqualTo(replaced.toArray());

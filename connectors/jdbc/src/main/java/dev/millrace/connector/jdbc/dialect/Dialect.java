@@ -363,4 +363,9 @@ public interface Dialect {
     private static String placeholders(int count) {
         return Stream.generate(() -> "?").limit(count).collect(Collectors.joining(", "));
     }
+
+    /** Returns the statement after which a transaction searches by an index, even in a table without statistics; null if none is needed. */
+    default @Nullable String preferIndexes() {
+        return null;
+    }
 }

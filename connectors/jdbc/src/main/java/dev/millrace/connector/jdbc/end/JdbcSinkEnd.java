@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.end;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.Peers;
@@ -24,7 +25,13 @@ public final class JdbcSinkEnd extends SinkEnd {
         super(
                 JdbcUrls.TYPE,
                 "dev.millrace.connector.jdbc.JdbcSinkConnector",
-                Map.of(ConnectionConfig.URL, "url", SinkSettings.TABLE_NAME_FORMAT, "table"));
+                Map.of(
+                        ConnectionConfig.URL,
+                        "url",
+                        SinkSettings.TABLE_NAME_FORMAT,
+                        "table",
+                        History.ENABLE,
+                        "history"));
     }
 
     @Override

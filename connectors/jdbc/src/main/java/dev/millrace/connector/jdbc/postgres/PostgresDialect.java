@@ -287,4 +287,9 @@ public final class PostgresDialect implements Dialect {
             default -> value;
         };
     }
+
+    @Override
+    public String preferIndexes() {
+        return "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+    }
 }

@@ -16,6 +16,7 @@ import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.end.Trait;
 import java.time.ZoneOffset;
@@ -59,7 +60,7 @@ public final class JdbcSinkConfig {
                         settings.getString(SinkSettings.VALUE_COLUMN),
                         settings.getBoolean(SinkSettings.NULL_DEFAULT),
                         settings.getBoolean(SinkSettings.MIXED_TYPES)),
-                upper(SinkSettings.INSERT_MODE).equals("MULTI")
+                keepsHistory() || upper(SinkSettings.INSERT_MODE).equals("MULTI")
                         ? SinkRow.Action.INSERT
                         : SinkRow.Action.valueOf(upper(SinkSettings.INSERT_MODE)),
                 deletes(),
@@ -82,6 +83,9 @@ public final class JdbcSinkConfig {
         if (mode == PrimaryKey.Mode.AUTO && rules.action() == SinkRow.Action.UPDATE) {
             throw new SettingException(
                     SinkSettings.PK_MODE, "update needs a key in each record: set record_key, record_value or kafka");
+        }
+        if (keepsHistory() && !(exactlyOnce() && rules.fields().whitelist().isEmpty())) {
+            throw SettingException.of(History.ENABLE, "needs {exactly.once=true}, and no {fields.whitelist}");
         }
         if (exactlyOnce() && connector.isBlank()) {
             throw SettingException.of(
@@ -232,7 +236,11 @@ public final class JdbcSinkConfig {
     }
 
     private boolean deletes() {
-        return settings.getBoolean(SinkSettings.DELETE_ENABLED);
+        return settings.getBoolean(SinkSettings.DELETE_ENABLED) && !keepsHistory();
+    }
+
+    boolean keepsHistory() {
+        return settings.getBoolean(History.ENABLE);
     }
 
     private String upper(String setting) {
@@ -268,6 +276,9 @@ public final class JdbcSinkConfig {
     }
 
     private PrimaryKey primaryKey() {
+        if (keepsHistory()) {
+            return new PrimaryKey(PrimaryKey.Mode.RECORD_VALUE, List.of(History.KEY_HASH, History.FROM));
+        }
         try {
             return new PrimaryKey(
                     PrimaryKey.Mode.valueOf(upper(SinkSettings.PK_MODE)), settings.getList(SinkSettings.PK_FIELDS));

@@ -236,6 +236,14 @@ final class Partitions {
         return offsets == null ? null : offsets.retiredRows();
     }
 
+    /** Returns whether one of this task's partitions of a topic has written records. */
+    boolean hasMarkOf(String topic) {
+        return progress.partitions().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .map(progress::mark)
+                .anyMatch(mark -> mark != null && mark.next() > 0);
+    }
+
     void close(TopicPartition partition) {
         progress.close(partition);
         drop(partition);

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -104,11 +105,10 @@ public final class Sink implements TableWriter {
         this.waiting = new WaitingRows(
                 config.identity(), new ForeignKeys(database), config.patience(), host.heldBytesMax(), clockMs);
         this.described = describedTables(config, database, stored);
-        Tables tables = new Tables(
-                database,
-                config.tableRules(),
-                described,
-                TableSinkContext.of(context).requestWholeTransactions());
+        Set<String> mirrored = TableSinkContext.of(context).requestWholeTransactions();
+        // A mirror's table follows its source to a narrower type, which earlier versions may not fit.
+        Tables tables =
+                new Tables(database, config.tableRules(), described, config.keepsHistory() ? Set.of() : mirrored);
         this.partitions = new Partitions(config, stored, waiting, tables);
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config);
@@ -182,6 +182,9 @@ public final class Sink implements TableWriter {
         ownTopics.addAll(topicsOfFirst(assigned));
         database.attempt(FAILED, () -> {
             if (offsets != null) {
+                if (config.keepsHistory()) {
+                    offsets.rewindNewTopics(assigned, topicIds);
+                }
                 described.renewIds();
                 writer.replacement().prepare(worker);
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
@@ -213,9 +216,7 @@ public final class Sink implements TableWriter {
      */
     @Override
     public void write(Collection<SinkRecord> records) {
-        List<SinkRecord> batch = records instanceof ColumnarSinkRecords columns && !Mirror.isKeyless(columns.get(0))
-                ? columns
-                : records.stream().map(KeylessRows::withoutKey).toList();
+        List<SinkRecord> batch = batchOf(records);
         if (batch.isEmpty() || !database.sharesFile()) {
             writeBatch(batch);
             return;
@@ -227,6 +228,16 @@ public final class Sink implements TableWriter {
         }
         writeBatch(batch);
         turns.onWritten(batch, System.currentTimeMillis());
+    }
+
+    private List<SinkRecord> batchOf(Collection<SinkRecord> records) {
+        Histories histories = writer.histories();
+        if (histories != null) {
+            return histories.versionsOf(records);
+        }
+        return records instanceof ColumnarSinkRecords columns && !Mirror.isKeyless(columns.get(0))
+                ? columns
+                : records.stream().map(KeylessRows::withoutKey).toList();
     }
 
     private void writeBatch(List<SinkRecord> batch) {
@@ -327,6 +338,7 @@ public final class Sink implements TableWriter {
     private void check() {
         try {
             partitions.reload();
+            Optional.ofNullable(writer.histories()).ifPresent(Histories::addIndexes);
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
             if (reports != null) {

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -421,6 +422,16 @@ final class SinkOffsets {
         read(handle).forEach((partition, stored) -> {
             if (partition.topic().equals(topic)) {
                 alter(handle, partition, stored, config.startsAtBeginning() ? null : Long.valueOf(0));
+            }
+        });
+    }
+
+    /** Has partitions written from their beginning if their marks are those of an earlier topic. */
+    void rewindNewTopics(Collection<TopicPartition> partitions, Map<String, String> topicIds) {
+        read().forEach((partition, stored) -> {
+            if (partitions.contains(partition)
+                    && Objects.requireNonNull(stored.mark()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
+                replace(partition, stored.mark(), Mark.at(0));
             }
         });
     }

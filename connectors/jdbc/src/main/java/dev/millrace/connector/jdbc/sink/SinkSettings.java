@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
@@ -104,6 +105,12 @@ public final class SinkSettings {
                     ConfigDef.Importance.LOW,
                     "Whether the sink stores hashes of its keys beside its offsets. When the topic of a mirror or its view begins again, Millrace's"
                             + " workers then delete the sink's rows that do not come again. Needs delete.enabled and exactly.once.")
+            .define(
+                    History.ENABLE,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.MEDIUM,
+                    History.DOC + " It overrides the settings for keys, inserts and deletes, and needs exactly.once.")
             .define(
                     MIXED_TYPES,
                     ConfigDef.Type.BOOLEAN,

@@ -21,6 +21,7 @@ import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -84,6 +85,7 @@ final class SinkWriter {
     private final RekeyedTables rekeyed;
     private final Replacement replacement;
     private final WaitingRetries retries;
+    private final @Nullable Histories histories;
 
     private boolean tablesChecked;
     private boolean waitingRowsAreStale;
@@ -102,7 +104,10 @@ final class SinkWriter {
         this.database = database;
         this.tables = tables;
         this.rows = new RowMaker(config.rowRules(), tables, config.dialect().types());
-        this.transactions = new Transactions(database, config.batchSize());
+        this.histories = config.keepsHistory()
+                ? new Histories(database, config.rowRules(), tables, partitions, InstantSource.system())
+                : null;
+        this.transactions = new Transactions(database, config.batchSize(), histories);
         this.partitions = partitions;
         this.waiting = waiting;
         this.badRecords = badRecords;
@@ -265,6 +270,12 @@ final class SinkWriter {
         return replacement;
     }
 
+    /** Returns null unless the sink keeps a history. */
+    @Nullable
+    Histories histories() {
+        return histories;
+    }
+
     void onOpened() {
         rekeyed.forget();
     }
@@ -388,6 +399,9 @@ final class SinkWriter {
         }
         if (TableDescription.isAllOf(record)) {
             rows.define(record);
+            if (histories != null) {
+                histories.onDescription(record, isOfStep);
+            }
             return new Item(record, null);
         }
         return new Item(record, rekeyed.absorbs(record) || rows.deletesNothing(record) ? null : make(record, isOfStep));
@@ -395,6 +409,9 @@ final class SinkWriter {
 
     private SinkRow make(SinkRecord record, boolean isOfStep) throws RowException {
         SinkRow row = rows.make(record);
+        if (histories != null) {
+            histories.onRecord(record, row.target().definition(), isOfStep);
+        }
         if (isOfStep || tables.isMirrored(record) || ResultKey.isKeyOf(record)) {
             net.addMirrored(row.target().table());
         }

@@ -57,6 +57,7 @@ final class StepWriter {
 
     private final Parts parts;
     private final Replacement replacement;
+    private final @Nullable Histories histories;
     private final JdbcSinkConfig config;
     private final Sink.Host host;
 
@@ -73,6 +74,7 @@ final class StepWriter {
     StepWriter(Parts parts, JdbcSinkConfig config, Sink.Host host) {
         this.parts = parts;
         this.replacement = parts.writer.replacement();
+        this.histories = parts.writer.histories();
         this.config = config;
         this.host = host;
     }
@@ -222,10 +224,12 @@ final class StepWriter {
         running.run();
         Partitions.Move move = parts.partitions.movePast(taken);
         HandleConsumer<SQLException> offsets = move.storeWith(taken::addKeysTo);
-        BooleanSupplier isTaken = isLast && transaction == null && !replacement.isActive()
-                ? () -> taken.isEmpty()
-                        || parts.transactions.write(offsets, rows, parts.net.hasDeferrableKeys()) == null
-                : parts.transactions.start(offsets, rows, work -> transaction().start(work, false));
+        BooleanSupplier isTaken =
+                isLast && transaction == null && !replacement.isActive() && (histories == null || !histories.renews())
+                        ? () -> taken.isEmpty()
+                                || parts.transactions.write(offsets, rows, parts.net.hasDeferrableKeys()) == null
+                        : parts.transactions.start(
+                                offsets, rows, work -> transaction().start(work, false));
         running = () -> {
             if (!isTaken.getAsBoolean()) {
                 throw new GivenUpException("a row is refused", false);
@@ -253,6 +257,9 @@ final class StepWriter {
             }
         }
         replacement.deleteDue(transaction, false);
+        if (histories != null) {
+            histories.beforeRows(transaction);
+        }
         return transaction;
     }
 
@@ -270,6 +277,9 @@ final class StepWriter {
         running.run();
         if (replacement.isActive()) {
             replacement.beforeCommit(transaction());
+        }
+        if (histories != null && histories.renews()) {
+            histories.beforeCommit(transaction());
         }
         try {
             if (transaction != null) {
@@ -312,6 +322,9 @@ final class StepWriter {
 
     private void end(boolean isCommitted) {
         parts.partitions.endStep(isCommitted);
+        if (histories != null) {
+            histories.endStep();
+        }
         parts.transactions.setNetted(false);
         takeChunk();
         step = null;

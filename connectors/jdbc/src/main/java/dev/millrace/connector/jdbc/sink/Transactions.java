@@ -44,6 +44,7 @@ final class Transactions {
     private final Database database;
     private final Dialect dialect;
     private final RowStatements statements;
+    private final @Nullable Histories histories;
 
     /** The tables that have taken plain statements after a bulk statement had failed. */
     private Set<TableName> plainTables = Set.of();
@@ -51,6 +52,11 @@ final class Transactions {
     private @Nullable TableName failedTable;
 
     Transactions(Database database, int batchSize) {
+        this(database, batchSize, null);
+    }
+
+    Transactions(Database database, int batchSize, @Nullable Histories histories) {
+        this.histories = histories;
         this.database = database;
         this.dialect = database.dialect();
         this.statements = new RowStatements(database, batchSize);
@@ -166,7 +172,8 @@ final class Transactions {
             if (deferral != null) {
                 handle.execute(deferral);
             }
-            statements.execute(new ValueStatements(handle.getConnection(), dialect), rows, plain);
+            var values = new ValueStatements(handle.getConnection(), dialect);
+            statements.execute(values, histories == null ? rows : histories.apply(values, rows), plain);
         });
     }
 

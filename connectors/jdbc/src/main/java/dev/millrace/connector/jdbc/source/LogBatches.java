@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers the changes and offsets of a mirror that follows a log. Log's thread only. */
 final class LogBatches {
@@ -30,6 +31,11 @@ final class LogBatches {
     private final Set<String> partlySent = new HashSet<>();
     private List<SourceRecord> changes = new ArrayList<>();
     private Map<String, ?> position;
+    /** The batch's events before the present changes. */
+    private List<SourceEvent> events = new ArrayList<>();
+
+    private SourceEvent.@Nullable Time time;
+    private int earlierChanges;
     private long bytes;
 
     LogBatches(OffsetStorageReader stored) {
@@ -72,39 +78,56 @@ final class LogBatches {
     }
 
     boolean isEmpty() {
-        return changes.isEmpty() && truncated.isEmpty() && unsentOffsets.isEmpty();
+        return events.isEmpty() && changes.isEmpty() && truncated.isEmpty() && unsentOffsets.isEmpty();
     }
 
     boolean isFull(boolean isBetweenTransactions) {
         int factor = isBetweenTransactions ? 1 : 2;
-        return changes.size() >= factor * RECORDS_MAX || bytes >= (long) factor * BYTES_MAX;
+        return earlierChanges + changes.size() >= factor * RECORDS_MAX || bytes >= (long) factor * BYTES_MAX;
     }
 
-    /** Ends the batch at a position of the log. */
-    List<SourceEvent> take(Map<String, ?> end, boolean isWhole) {
-        List<SourceEvent> batch = new ArrayList<>();
+    /** Sets the time of the changes since the last {@link #endPart}. */
+    void setTime(SourceEvent.Time ofChanges) {
+        time = ofChanges;
+    }
+
+    /** Turns the changes so far into events, so that they keep their time, and no truncation drops them. */
+    void endPart(Map<String, ?> end, boolean isWhole) {
         if (isWhole) {
             partlySent.clear();
         } else {
             partlySent.addAll(truncated);
             changes.forEach(change -> partlySent.add(change.topic()));
         }
+        if (time != null) {
+            events.add(time);
+        }
         if (!truncated.isEmpty()) {
-            batch.add(new SourceEvent.Truncate(List.copyOf(truncated)));
+            events.add(new SourceEvent.Truncate(List.copyOf(truncated)));
         }
         if (!changes.isEmpty()) {
-            batch.add(new SourceEvent.Changes(changes));
+            events.add(new SourceEvent.Changes(changes));
         }
         store(Mirror.LOG, end);
-        batch.addAll(unsentOffsets.values());
+        events.addAll(unsentOffsets.values());
+        position = end;
+        time = null;
+        earlierChanges += changes.size();
+        changes = new ArrayList<>();
+        truncated.clear();
+        unsentOffsets.clear();
+    }
+
+    /** Ends the batch at a position of the log. */
+    List<SourceEvent> take(Map<String, ?> end, boolean isWhole) {
+        endPart(end, isWhole);
+        List<SourceEvent> batch = events;
         if (isWhole) {
             batch.add(new SourceEvent.Commit());
         }
-        position = end;
-        changes = new ArrayList<>();
+        events = new ArrayList<>();
+        earlierChanges = 0;
         bytes = 0;
-        truncated.clear();
-        unsentOffsets.clear();
         return batch;
     }
 }

@@ -63,6 +63,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private final MirrorStatus status;
     private final InstantSource clock;
     private final LogBatches batches;
+    /** Null unless the mirror feeds a history. */
+    private final @Nullable VersionTimes times;
+
     private final MirroredTables tables;
     private final TableLoader loader;
     private final Readings readings;
@@ -111,6 +114,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         this.status = outlet.status();
         this.clock = clock;
         this.batches = new LogBatches(outlet.offsets());
+        this.times = config.feedsHistory ? new VersionTimes(batches) : null;
         this.tables = new MirroredTables(config, relations, log, batches, outlet.offsets());
         this.loader = new TableLoader(
                 config,
@@ -146,6 +150,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             Code.NO_CHANGE_LOG.warn("All tables are read again, because {}.", loss);
         }
         List<String> snapshot = List.of();
+        SourceEvent.Time snapshotTime = null;
         if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
             // The log is not read during a first load, so it would expire again. Muted tables are loaded while the log
             // is read.
@@ -153,12 +158,16 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                     && tables.all().stream().anyMatch(table -> table.state == State.UNLOADED)
                     && log.hasExpired();
             State first = loadTookTooLong ? State.MUTED : State.UNLOADED;
+            snapshotTime = now();
             snapshot = log.begin();
             batches.store(LOAD, Map.of("again", !stored.isEmpty()));
             tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, first));
             batches.store(SETTINGS, settings);
         }
-        readings.loadIn(snapshot, batches.offset(LOAD).containsValue(true));
+        if (config.feedsHistory) {
+            tables.readAmidChanges(!snapshot.isEmpty());
+        }
+        readings.loadIn(snapshot, snapshotTime, batches.offset(LOAD).containsValue(true));
         follow();
         send(List.of(new SourceEvent.Follow()));
         flush();
@@ -252,6 +261,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void take(LogEvent event, long nowMs) throws SQLException {
         if (event instanceof LogEvent.Commit commit) {
+            endVersions(commit);
             wholeAtMs = backlogMark.getAsBoolean() ? wholeAtMs : nowMs;
             isWhole = isWhole || (groupMark.getAsBoolean() && endsGroup(commit, nowMs));
             if (commit.timeMs() != 0) {
@@ -277,6 +287,24 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
     }
 
+    private void endVersions(LogEvent.Commit commit) {
+        if (times == null || !times.onCommit()) {
+            return;
+        }
+        batches.endPart(log.position(), true);
+        if (!commit.isExact() && !hasWarnedOfEarlyValues) {
+            hasWarnedOfEarlyValues = true;
+            Code.INCOMPLETE_TARGET.warn(
+                    "A version in the history may have a later generated or long value, since the log lacks those;"
+                            + " give a table without generated columns REPLICA IDENTITY FULL.");
+        }
+    }
+
+    @Override
+    public SourceEvent.@Nullable Time now() {
+        return times == null ? null : times.ofReading(relations.session().now());
+    }
+
     private boolean endsGroup(LogEvent.Commit commit, long nowMs) {
         boolean isOverdue = !commit.isExact() && nowMs - wholeAtMs > INEXACT_MS;
         if (isOverdue && !hasWarnedOfEarlyValues) {
@@ -297,6 +325,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
         wholeAtMs = isWhole ? nowMs : wholeAtMs;
         isWhole = false;
+        if (times != null) {
+            batches.setTime(times.ofChange(log.commitMicros()));
+        }
         return table;
     }
 

@@ -144,6 +144,12 @@ final class MirroredTables {
                     table.isNew = former == null ? !stored.contains(topic) : former.isNew;
                     if (former != null && config.workerCompares && table.retypesColumnOf(former)) {
                         table.state = MirroredTable.State.MUTED;
+                    } else if (config.feedsHistory
+                            && table.isLogged()
+                            && !stored.contains(topic)
+                            && !table.isReplacement) {
+                        table.state =
+                                MirroredTable.State.STALE; // A new topic has no old keys, so its changes need not wait.
                     }
                 }
                 described.put(name.name(), table);
@@ -222,6 +228,21 @@ final class MirroredTables {
                 TableDiscovery.listed(names),
                 reason)));
         definitions.report();
+    }
+
+    /**
+     * Prepares the readings of a history at a task's start. It needs each change, and no row that is ahead of the log. So a reload, and a load
+     * without a snapshot, let the changes go on.
+     */
+    void readAmidChanges(boolean hasSnapshot) {
+        for (MirroredTable table : all()) {
+            if (table.state == MirroredTable.State.UNLOADED && !hasSnapshot) {
+                move(table, table.isReplacement ? MirroredTable.State.MUTED : MirroredTable.State.STALE);
+            } else if (table.state == MirroredTable.State.EQUAL
+                    && !out.committed(Mirror.resendPartition(table.topic())).isEmpty()) {
+                move(table, MirroredTable.State.STALE);
+            }
+        }
     }
 
     void move(MirroredTable table, MirroredTable.State state) {

@@ -43,6 +43,9 @@ final class Readings {
         /** Keeps the group of the last event open until the log has passed a {@link ChangeLog#mark}. */
         void extendGroup(BooleanSupplier end);
 
+        /** Returns the server's time for a reading; null unless the mirror feeds a history. */
+        SourceEvent.@Nullable Time now();
+
         /** Looks at the catalog, which may {@link Readings#cancel} the reading. */
         void refresh() throws SQLException;
 
@@ -66,6 +69,10 @@ final class Readings {
     private List<String> snapshot = List.of();
     private List<MirroredTable> read = List.of();
     private Future<?> rows = CompletableFuture.completedFuture(null);
+    private SourceEvent.@Nullable Time snapshotTime;
+    /** The time of the rows of the present reading. */
+    private SourceEvent.@Nullable Time time;
+
     private @Nullable Phase phase;
     private boolean loadsTogether;
     private boolean holdsLog;
@@ -94,7 +101,8 @@ final class Readings {
      *
      * @param together whether the targets are in use, so that the differences of all tables should be one group
      */
-    void loadIn(List<String> statements, boolean together) {
+    void loadIn(List<String> statements, SourceEvent.@Nullable Time at, boolean together) {
+        snapshotTime = at;
         snapshot = statements;
         loadsTogether = together;
     }
@@ -198,10 +206,18 @@ final class Readings {
                     "All rows of {} are sent again. Rows that have left without an entry in the log stay; a worker of Millrace would delete them.",
                     first.records.subject().as(topics().toString()));
         }
-        host.emit(new Read(topics(), kind));
+        time = first.state == State.UNLOADED ? snapshotTime : host.now();
+        emitWithTime(new Read(topics(), kind));
         Phase next = followsLog() ? afterWriters(first) : this::load;
         holdsLog |= !workerCompares;
         return next;
+    }
+
+    private void emitWithTime(SourceEvent event) throws SQLException {
+        if (time != null) {
+            host.emit(time);
+        }
+        host.emit(event);
     }
 
     /** Lets the other tables go first if that takes long, and waits longer the next time. */
@@ -281,7 +297,7 @@ final class Readings {
         }
         long count = offsets.committed(COMPARED).get("count") instanceof Number last ? last.longValue() : 0;
         Map<String, Long> done = Map.of("count", Math.max(count + 1, nowMs));
-        host.emit(new SourceEvent.CompareAside(topics(), new SourceEvent.Offset(COMPARED, done)));
+        emitWithTime(new SourceEvent.CompareAside(topics(), new SourceEvent.Offset(COMPARED, done)));
         isComparing = true;
         return after(() -> offsets.committed(COMPARED).equals(done), this::end);
     }

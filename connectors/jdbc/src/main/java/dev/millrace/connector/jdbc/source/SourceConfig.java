@@ -65,6 +65,8 @@ public final class SourceConfig extends AbstractConfig {
 
     /** False on Kafka Connect. */
     final boolean workerCompares;
+    /** See {@link Mirror#HISTORY}. */
+    final boolean feedsHistory;
 
     final @Nullable String cluster;
 
@@ -90,6 +92,7 @@ public final class SourceConfig extends AbstractConfig {
         this.prefersBatches = prefersBatches;
         isMirror = Mirror.isEnabled(settings);
         workerCompares = cluster != null;
+        feedsHistory = workerCompares && Mirror.feedsHistory(settings);
         this.cluster = cluster;
         share = getBoolean(SourceSettings.SHARED)
                 ? new TableShare(

@@ -278,6 +278,11 @@ public final class MySqlLog implements ChangeLog {
     }
 
     @Override
+    public long commitMicros() {
+        return reading().transactions().commitMicros();
+    }
+
+    @Override
     public Map<String, ?> position() {
         return reading().position().stored();
     }

@@ -45,7 +45,7 @@ final class Transactions {
         @Nullable
         String gtid;
 
-        long timeMs;
+        long timeMicros;
         boolean hasBegun;
 
         /** Whether it has more than one statement, and ends with an event of its own. */
@@ -84,6 +84,10 @@ final class Transactions {
     /** Returns the place behind the last commit that was returned. */
     Place reached() {
         return reached;
+    }
+
+    long commitMicros() {
+        return transaction.timeMicros;
     }
 
     void addOpenTo(@Nullable GtidSet gtids) {
@@ -192,7 +196,7 @@ final class Transactions {
         tables.onReached(new Place(place.file(), place.offset() - event.size()));
         transaction.hasBegun = true;
         transaction.gtid = gtid;
-        transaction.timeMs = timeMicros == 0 ? event.timeMs() : timeMicros / 1000;
+        transaction.timeMicros = timeMicros == 0 ? event.timeMs() * 1000 : timeMicros;
     }
 
     private void onOther(Event event) throws IOException {
@@ -339,6 +343,6 @@ final class Transactions {
         if (!untold.isEmpty()) {
             ready.add(new LogEvent.Untold(untold));
         }
-        ready.add(new LogEvent.Commit(transaction.timeMs, true));
+        ready.add(new LogEvent.Commit(transaction.timeMicros / 1000, true));
     }
 }

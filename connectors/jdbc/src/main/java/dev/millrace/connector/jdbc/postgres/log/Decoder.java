@@ -56,6 +56,7 @@ final class Decoder {
     private long lsn;
     private long taken;
     private long seen;
+    private long commitMicros;
     private int xid;
     private boolean isInTransaction;
 
@@ -77,6 +78,10 @@ final class Decoder {
 
     CatalogWatch catalog() {
         return catalog;
+    }
+
+    long commitMicros() {
+        return commitMicros;
     }
 
     long taken() {
@@ -116,6 +121,7 @@ final class Decoder {
         lastLayout = message instanceof Message.Layout layout ? layout : null;
         if (message instanceof Message.Begin begin) {
             xid = begin.xid();
+            commitMicros = begin.commitMicros();
             isInTransaction = true;
             return null;
         }

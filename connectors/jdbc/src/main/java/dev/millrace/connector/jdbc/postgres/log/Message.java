@@ -17,7 +17,7 @@ sealed interface Message {
 
     long EPOCH_2000_MS = 946_684_800_000L;
 
-    record Begin(int xid) implements Message {}
+    record Begin(long commitMicros, int xid) implements Message {}
 
     record Commit(long endLsn, long timeMs) implements Message {}
 
@@ -61,7 +61,7 @@ sealed interface Message {
         int bytes = in.remaining();
         byte kind = in.get();
         return switch (kind) {
-            case 'B' -> new Begin(skip(in, 2 * Long.BYTES).getInt());
+            case 'B' -> new Begin(skip(in, Long.BYTES).getLong() + EPOCH_2000_MS * 1_000, in.getInt());
             case 'C' -> new Commit(skip(in, 1 + Long.BYTES).getLong(), in.getLong() / 1_000 + EPOCH_2000_MS);
             case 'R' -> layout(in);
             case 'I', 'U', 'D' -> {

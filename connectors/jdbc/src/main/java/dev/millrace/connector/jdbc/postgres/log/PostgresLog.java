@@ -272,6 +272,11 @@ public final class PostgresLog implements ChangeLog {
     }
 
     @Override
+    public long commitMicros() {
+        return decoder().commitMicros();
+    }
+
+    @Override
     public Map<String, ?> position() {
         Session open = session();
         return Map.of(

@@ -17,6 +17,7 @@ import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -103,8 +104,9 @@ final class Shapes {
         if (inputs.isEmpty()) {
             throw RowException.of("no field is left to write; see {fields.whitelist}");
         }
-        List<String> order =
-                rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? List.copyOf(value.keySet()) : List.of();
+        List<String> order = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO || keys.contains(History.KEY_HASH)
+                ? List.copyOf(value.keySet())
+                : List.of();
         return tables.merged(new Shape(record, table, List.copyOf(inputs), copies, order));
     }
 

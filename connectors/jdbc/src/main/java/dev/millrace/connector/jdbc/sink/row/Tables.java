@@ -230,6 +230,7 @@ public final class Tables {
         try {
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? alterations().create(shape) : found;
+            HistoryColumns.requireSameKind(table, shape);
             onUsed(table, shape.record());
             described.onFound(from, shape.record(), table, isMirrored(shape.record()));
             return table;

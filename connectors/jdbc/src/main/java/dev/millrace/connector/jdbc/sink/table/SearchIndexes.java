@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink.table;
 
-import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -14,11 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives a table without a key an index when it gets many deletes, each of which would read it whole. Only for tables that the sink has made. */
+/** Adds the indexes without which the sink would read a table whole: for a history, and for many deletes in a table without a key that it has made. */
 public final class SearchIndexes {
 
     private static final Logger LOG = LoggerFactory.getLogger(SearchIndexes.class);
@@ -37,6 +39,8 @@ public final class SearchIndexes {
     private final Statements statements;
     private final ColumnGrowth growth;
     private final Map<TableName, Sample> samples = new HashMap<>();
+
+    private final Set<List<Object>> required = new HashSet<>();
 
     SearchIndexes(Statements statements, ColumnGrowth growth) {
         this.statements = statements;
@@ -59,24 +63,38 @@ public final class SearchIndexes {
                     .filter(column ->
                             !UNFIT.contains(column.getKey().type().kind()) && growth.mayGrow(table, column.getKey()))
                     .max(Comparator.comparingInt(column -> column.getValue().size()))
-                    .ifPresent(column -> create(table, column.getKey()));
+                    .ifPresent(column -> create(
+                            table, column.getKey().name(), statements.engine().searchIndex(column.getKey())));
             sample.hashes.clear();
         }
         sample.rows++;
     }
 
+    /** Tries once to give a table an index on some fields. */
+    public void require(TableName name, List<String> fields) {
+        if (fields.isEmpty()
+                || statements.engine().dialect().isColumnStore()
+                || required.contains(List.of(name, fields))) {
+            return;
+        }
+        Catalog.Table table = statements.find(name);
+        if (table != null) {
+            create(
+                    name,
+                    String.join(",", fields),
+                    fields.stream()
+                            .flatMap(field -> Stream.ofNullable(table.column(field)))
+                            .map(column -> statements.quote(column.name()))
+                            .collect(Collectors.joining(", ", "(", ")")));
+            required.add(List.of(name, fields));
+        }
+    }
+
     /** The database refuses the name if an earlier task has created the index. */
-    private void create(TableName table, TableColumn column) {
-        Engine engine = statements.engine();
-        String name = "millrace_" + Integer.toHexString((table + "." + column.name()).hashCode());
-        if (statements.attempt(
-                        "CREATE INDEX " + name + " ON " + statements.quote(table) + " " + engine.searchIndex(column))
-                == null) {
-            LOG.info(
-                    "adds an index for deletes: table={} column={} index={}",
-                    table,
-                    Printable.line(column.name()),
-                    name);
+    private void create(TableName table, String columns, String definition) {
+        String name = "millrace_" + Integer.toHexString((table + "." + columns).hashCode());
+        if (statements.attempt("CREATE INDEX " + name + " ON " + statements.quote(table) + " " + definition) == null) {
+            LOG.info("adds an index: table={} columns={} index={}", table, Printable.line(columns), name);
         }
     }
 }

@@ -70,6 +70,9 @@ public interface ChangeLog extends AutoCloseable {
     @Nullable
     LogEvent next(long waitMs) throws SQLException, InterruptedException;
 
+    /** Returns the commit time of the last change's transaction, by the server's clock. Some servers tell only whole seconds. */
+    long commitMicros();
+
     /** Returns the position behind the last event, also within a transaction. Its values are texts and longs. */
     Map<String, ?> position();
 

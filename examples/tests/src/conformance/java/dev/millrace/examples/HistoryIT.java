@@ -1,0 +1,109 @@
+package dev.millrace.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.millrace.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares a history with an audit table that triggers fill at the source. */
+@Tag("long")
+class HistoryIT {
+    private static final String PIPELINE = """
+            name: audit
+            sources:
+              shop: {url: "%s", tables: [stock], mirror: true, follow: true}
+            sinks:
+              past: {url: "jdbc:sqlite:past.db", history: true}
+            """;
+
+    @TempDir
+    Path folder;
+
+    private int counter;
+
+    @Test
+    void postgres_has_each_version_across_a_kill_a_reload_and_a_truncation() throws IOException {
+        try (var terminal = new Terminal(folder);
+                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
+            run(
+                    terminal,
+                    server.url(),
+                    "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit VALUES (NEW.id, NEW.n); RETURN NULL; END'",
+                    "CREATE TRIGGER noted AFTER INSERT OR UPDATE ON stock FOR EACH ROW EXECUTE FUNCTION note()");
+        }
+    }
+
+    @Test
+    void mariadb_has_them_too_although_its_log_tells_only_seconds() throws IOException {
+        try (var terminal = new Terminal(folder);
+                var server = BinlogSource.mariaDb(terminal)) {
+            String trigger =
+                    "CREATE TRIGGER on_%1$s AFTER %1$s ON stock FOR EACH ROW INSERT INTO audit VALUES (NEW.id, NEW.n)";
+            run(terminal, server.url(), trigger.formatted("INSERT"), trigger.formatted("UPDATE"));
+        }
+    }
+
+    private void run(Terminal terminal, String source, String... triggers) throws IOException {
+        Sql.execute(
+                source, "CREATE TABLE stock (id int PRIMARY KEY, n int NOT NULL); CREATE TABLE audit (id int, n int)");
+        Sql.on(source).useHandle(handle -> List.of(triggers).forEach(handle::execute));
+        Sql.execute(source, "INSERT INTO stock VALUES (0, 0), (1, 0), (2, 0), (9, 0)");
+        Files.writeString(folder.resolve("audit.yaml"), PIPELINE.formatted(source));
+        String worker = "http://127.0.0.1:" + FreePorts.next();
+        String server = "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:" + FreePorts.next()
+                + " --override http.listeners=" + worker;
+        try (Command killed = terminal.start(server)) {
+            killed.awaitOutput("millrace ready");
+            terminal.run("bin/millrace apply audit.yaml --wait=0 --url " + worker);
+            awaitEqual(source);
+            change(source);
+        }
+
+        change(source);
+        Sql.execute(
+                source,
+                "TRUNCATE stock; INSERT INTO stock VALUES (0, %1$d), (1, %1$d), (2, %1$d), (8, 0)"
+                        .formatted(++counter));
+        change(source);
+        terminal.start(server).awaitOutput("millrace ready");
+        awaitEqual(source);
+
+        Command reload = terminal.start("bin/millrace reload audit --yes --url " + worker);
+        await().until(() -> {
+            change(source);
+            return !reload.process().isAlive();
+        });
+        assertThat(reload.output()).contains("send all rows of shop.stock again: done");
+        awaitEqual(source);
+        assertThat(terminal.run("bin/millrace verify audit --url " + worker)).contains("audit has no difference");
+    }
+
+    /** A negative value never leaves its transaction. */
+    private void change(String source) {
+        Sql.on(source).useHandle(handle -> {
+            for (int i = 0; i < 10; i++) {
+                int id = ++counter % 3;
+                handle.useTransaction(same -> {
+                    same.execute("UPDATE stock SET n = -1 WHERE id = ?", id);
+                    same.execute("UPDATE stock SET n = ? WHERE id = ?", counter, id);
+                });
+            }
+        });
+    }
+
+    private void awaitEqual(String source) {
+        String target = "jdbc:sqlite:" + folder.resolve("past.db");
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(Sql.rows(target, "SELECT id, n FROM stock ORDER BY id, valid_from"))
+                        .isEqualTo(Sql.rows(source, "SELECT id, n FROM audit WHERE n >= 0 ORDER BY id, n")));
+        assertThat(Sql.rows(target, "SELECT id, n FROM stock WHERE valid_to IS NULL ORDER BY id"))
+                .isEqualTo(Sql.rows(source, "SELECT id, n FROM stock ORDER BY id"));
+    }
+}
