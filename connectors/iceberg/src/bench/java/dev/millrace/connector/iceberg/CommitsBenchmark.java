@@ -44,6 +44,9 @@ class CommitsBenchmark {
                 updated.flush();
             }
             print(COMMITS + " commits in " + (System.currentTimeMillis() - timesMs.get(0)) / 1000 + " s", updated);
+            updated.nowMs = Math.max(updated.nowMs, System.currentTimeMillis())
+                    + Duration.ofMinutes(1).toMillis();
+            updated.flush();
             updated.nowMs += Duration.ofHours(2).toMillis();
             updated.flush();
             print("an idle hour later", updated);

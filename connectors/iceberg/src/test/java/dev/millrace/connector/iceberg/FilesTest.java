@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.iceberg.catalog.StagedCommit;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFile;
@@ -113,5 +115,23 @@ class FilesTest {
         worker.flush();
         assertThat(data().toFile().list()).hasSize(2).contains("spark.parquet");
         assertThat(worker.rows()).containsExactly("1 c", "2 b");
+    }
+
+    @Test
+    void a_table_at_rest_loses_its_deletes_after_some_commits() {
+        var random = new Random(1);
+        IntStream.range(0, 330).forEach(id -> worker.put(id, new BigInteger(60_000, random).toString(32)));
+        for (int id = 0; id < 14; id++) {
+            worker.put(id, "changed");
+            worker.flush();
+        }
+        assertThat(worker.total("delete-files")).isEqualTo(1);
+
+        worker.nowMs += 61_000;
+        worker.flush();
+
+        assertThat(worker.total("delete-files")).isZero();
+        assertThat(worker.total("data-files")).isEqualTo(1);
+        assertThat(worker.rows()).hasSize(330);
     }
 }

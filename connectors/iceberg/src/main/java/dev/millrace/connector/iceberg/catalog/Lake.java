@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.concurrent.ExecutorService;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ import org.apache.iceberg.rest.HTTPClient;
 import org.apache.iceberg.rest.RESTCatalogProperties;
 import org.apache.iceberg.rest.RESTSessionCatalog;
 import org.apache.iceberg.rest.RESTUtil;
+import org.apache.iceberg.util.ThreadPools;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,10 @@ public final class Lake implements AutoCloseable {
 
     /** The property of the tables that a sink has created. Only those get other types than Iceberg's promotions. */
     public static final String CREATED = "millrace.created";
+
+    /** Reads and writes manifests. Iceberg's own pool ends when the JVM begins to shut down, which is before a task's last commit. */
+    public static final ExecutorService POOL =
+            ThreadPools.newFixedThreadPool("iceberg-manifests", ThreadPools.WORKER_THREAD_POOL_SIZE);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -294,7 +294,7 @@ public final class IcebergWriter implements TableWriter {
                 BaseTable version = table.newest();
                 // A further snapshot would hide the rollback from the next task.
                 if (!table.isRolledBack()) {
-                    maintenance.run(table.stored, version, clock.millis());
+                    maintenance.run(table.stored, version, clock.millis(), !changed.contains(table));
                 }
             }
         }

@@ -30,8 +30,10 @@ final class Maintenance {
 
     private final SinkConfig config;
 
-    /** The tables that are known to need no compaction. */
+    /** The tables that are known to need no compaction while they change, and those that need none at rest. */
     private final Set<String> compact = new HashSet<>();
+
+    private final Set<String> compactAtRest = new HashSet<>();
 
     private final Map<String, Long> orphansDueMs = new HashMap<>();
     private final Map<String, Problem> warnings = new HashMap<>();
@@ -41,6 +43,7 @@ final class Maintenance {
     }
 
     void onCommitted(LakeTable table, Contents contents) {
+        compactAtRest.remove(table.name());
         if (Compaction.isDue(table, contents)) {
             compact.remove(table.name());
         } else {
@@ -49,7 +52,7 @@ final class Maintenance {
     }
 
     /** Works on the newest version of a table without uncommitted changes. */
-    void run(LakeTable table, BaseTable version, long nowMs) {
+    void run(LakeTable table, BaseTable version, long nowMs, boolean isAtRest) {
         if (!config.maintains()) {
             return;
         }
@@ -60,15 +63,17 @@ final class Maintenance {
                 orphansDueMs.put(name, nowMs + ORPHANS_INTERVAL_MS);
                 Cleanup.deleteOrphans(version, nowMs);
             }
-            if (!compact.contains(name)
+            Set<String> done = isAtRest ? compactAtRest : compact;
+            if (!done.contains(name)
                     && !Compaction.run(
                             table,
                             new Contents(
                                     table,
                                     version,
                                     Columns.of(version.operations().current())),
-                            TableState.of(version).toJson())) {
-                compact.add(name);
+                            TableState.of(version).toJson(),
+                            isAtRest)) {
+                done.add(name);
             }
             Optional.ofNullable(warnings.remove(name)).ifPresent(Problem::withdraw);
         } catch (CommitFailedException e) {

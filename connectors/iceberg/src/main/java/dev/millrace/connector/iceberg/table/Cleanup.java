@@ -2,6 +2,7 @@ package dev.millrace.connector.iceberg.table;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.connector.iceberg.catalog.Lake;
 import dev.millrace.connector.iceberg.catalog.StagedCommit;
 import dev.millrace.connector.iceberg.catalog.StoreIO;
 import dev.millrace.connector.storage.store.Location;
@@ -54,7 +55,8 @@ public final class Cleanup {
 
     private static void expireBefore(BaseTable table, Snapshot oldestKept) {
         String prefix = StagedCommit.filePrefix(table);
-        ExpireSnapshots expiry = table.expireSnapshots().expireOlderThan(oldestKept.timestampMillis());
+        ExpireSnapshots expiry =
+                table.expireSnapshots().planWith(Lake.POOL).expireOlderThan(oldestKept.timestampMillis());
         // Unless snapshots are named, Iceberg keeps the files that the oldest kept snapshot has replaced. That may be a
         // whole second table.
         expiry.apply().forEach(expired -> expiry.expireSnapshotId(expired.snapshotId()));

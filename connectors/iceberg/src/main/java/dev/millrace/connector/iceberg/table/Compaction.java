@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Merges small files, and files with many deleted rows. A file is merged with others of a similar total size, so each row is rewritten only a few times. */
@@ -24,16 +25,19 @@ public final class Compaction {
     /** Fewer appended files don't pay for their merge. */
     private static final int APPENDED_FILES_MIN = 5;
 
+    /** In a table at rest, a file loses its deletes once it has had a commit for each so many of its bytes. That bounds the average cost of a commit. */
+    private static final long RESTING_BYTES_PER_COMMIT = 128 << 10;
+
     private Compaction() {}
 
-    /** Returns whether a {@link #run} would find work. */
+    /** Returns whether a {@link #run} would find work in a table that changes. */
     public static boolean isDue(LakeTable table, Contents contents) {
-        return !choose(contents.files(), table.files.targetBytes()).isEmpty();
+        return !choose(contents, table.files.targetBytes(), false).isEmpty();
     }
 
     /** Rewrites about as much as one file of the target size, since the sink waits meanwhile. Returns whether there is more to do. */
-    public static boolean run(LakeTable table, Contents contents, String state) throws IOException {
-        List<List<LiveFile>> groups = choose(contents.files(), table.files.targetBytes());
+    public static boolean run(LakeTable table, Contents contents, String state, boolean isAtRest) throws IOException {
+        List<List<LiveFile>> groups = choose(contents, table.files.targetBytes(), isAtRest);
         if (groups.isEmpty()) {
             return false;
         }
@@ -43,23 +47,30 @@ public final class Compaction {
             contents.rewrite(groups.get(i));
         }
         contents.commitRewrite(state);
-        return isDue(table, contents);
+        return !choose(contents, table.files.targetBytes(), isAtRest).isEmpty();
     }
 
     /** Returns the files to merge in each partition. Those with the most files come first. */
-    private static List<List<LiveFile>> choose(List<LiveFile> files, long targetBytes) {
-        return files.stream()
+    private static List<List<LiveFile>> choose(Contents contents, long targetBytes, boolean isAtRest) {
+        // A single delete makes some readers of its file several times slower.
+        Predicate<LiveFile> losesDeletes =
+                file -> file.deleted.getLongCardinality() * ROWS_PER_DELETE >= file.data.recordCount()
+                        || (isAtRest
+                                && !file.deleted.isEmpty()
+                                && contents.ageOf(file) * RESTING_BYTES_PER_COMMIT >= weight(file));
+        return contents.files().stream()
                 .collect(Collectors.groupingBy(
                         file -> List.of(file.data.specId(), Partitioning.valuesOf(file.data.partition()))))
                 .values()
                 .stream()
-                .map(partition -> chooseInPartition(partition, targetBytes))
+                .map(partition -> chooseInPartition(partition, targetBytes, losesDeletes))
                 .filter(group -> !group.isEmpty())
                 .sorted(Comparator.comparingInt(group -> -group.size()))
                 .toList();
     }
 
-    private static List<LiveFile> chooseInPartition(List<LiveFile> files, long targetBytes) {
+    private static List<LiveFile> chooseInPartition(
+            List<LiveFile> files, long targetBytes, Predicate<LiveFile> losesDeletes) {
         List<LiveFile> small = files.stream()
                 .filter(file -> weight(file) < targetBytes / SMALL_FILES_PER_TARGET)
                 .sorted(Comparator.comparingLong(Compaction::weight))
@@ -76,8 +87,7 @@ public final class Compaction {
         }
         List<LiveFile> chosen = new ArrayList<>(small.subList(0, count));
         files.stream()
-                .filter(file -> !chosen.contains(file)
-                        && file.deleted.getLongCardinality() * ROWS_PER_DELETE >= file.data.recordCount())
+                .filter(file -> !chosen.contains(file) && losesDeletes.test(file))
                 .min(Comparator.comparingDouble(Compaction::liveShare))
                 .ifPresent(chosen::add);
         return chosen.size() == 1 && chosen.get(0).deleted.isEmpty() ? List.of() : chosen;

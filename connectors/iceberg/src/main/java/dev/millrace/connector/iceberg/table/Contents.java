@@ -1,5 +1,6 @@
 package dev.millrace.connector.iceberg.table;
 
+import dev.millrace.connector.iceberg.catalog.Lake;
 import dev.millrace.connector.iceberg.catalog.StagedCommit;
 import dev.millrace.connector.iceberg.file.NewFile;
 import dev.millrace.connector.iceberg.index.Effect;
@@ -43,7 +44,8 @@ public final class Contents {
         this.columns = columns;
         this.staged = new StagedCommit(version);
         staged.setSchema(columns.schema());
-        try (CloseableIterable<FileScanTask> tasks = staged.table().newScan().planFiles()) {
+        try (CloseableIterable<FileScanTask> tasks =
+                staged.table().newScan().planWith(Lake.POOL).planFiles()) {
             for (FileScanTask task : tasks) {
                 files.add(
                         new LiveFile(task.file(), task.deletes(), table.deletes.of(task.file(), task.deletes()), null));
@@ -61,7 +63,7 @@ public final class Contents {
     List<LiveFile> files(Expression condition) throws IOException {
         Set<String> found = new HashSet<>();
         try (CloseableIterable<FileScanTask> tasks =
-                staged.table().newScan().filter(condition).planFiles()) {
+                staged.table().newScan().planWith(Lake.POOL).filter(condition).planFiles()) {
             tasks.forEach(task -> found.add(task.file().location()));
         }
         return files().stream()
@@ -76,6 +78,12 @@ public final class Contents {
 
     public Columns columns() {
         return columns;
+    }
+
+    /** Returns the number of commits after that of a file. */
+    long ageOf(LiveFile file) {
+        Long number = file.data.dataSequenceNumber();
+        return number == null ? 0 : staged.current().lastSequenceNumber() - number;
     }
 
     public long rows() {
@@ -169,6 +177,8 @@ public final class Contents {
 
     private void publish(SnapshotUpdate<?> snapshot, String state) throws IOException {
         snapshot.set(LakeTable.STATE, state);
+        snapshot.scanManifestsWith(Lake.POOL);
+        snapshot.writeManifestsWith(Lake.POOL, 1);
         snapshot.commit();
         staged.table().updateProperties().set(LakeTable.STATE, state).commit();
         staged.publish();
