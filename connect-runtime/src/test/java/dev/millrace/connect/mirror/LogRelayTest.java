@@ -95,6 +95,14 @@ class LogRelayTest {
     }
 
     @Test
+    void a_reading_keeps_its_time_between_later_changes() {
+        take(new SourceEvent.Time(1), READ, row(0, "first"));
+
+        assertThat(take(new SourceEvent.Time(2), change(2, "b"), COMMIT, row(1, "a")))
+                .isEqualTo("@2 [ 2=b ] @1 1=a");
+    }
+
+    @Test
     void a_truncation_is_in_one_group_with_the_rows_after_it() {
         assertThat(take(READ, row(1, "a"), COMPARE)).isEqualTo("1=a");
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,5 +106,52 @@ class HistoryIT {
                         .isEqualTo(Sql.rows(source, "SELECT id, n FROM audit WHERE n >= 0 ORDER BY id, n")));
         assertThat(Sql.rows(target, "SELECT id, n FROM stock WHERE valid_to IS NULL ORDER BY id"))
                 .isEqualTo(Sql.rows(source, "SELECT id, n FROM stock ORDER BY id"));
+    }
+
+    @Test
+    void unread_versions_keep_the_columns_of_their_time() throws IOException {
+        try (var terminal = new Terminal(folder);
+                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
+            String target = "jdbc:sqlite:" + folder.resolve("past.db");
+            Sql.execute(
+                    server.url(),
+                    "CREATE TABLE stock (id int PRIMARY KEY, old text NOT NULL); INSERT INTO stock VALUES (1, 'a')");
+            Files.writeString(folder.resolve("audit.yaml"), PIPELINE.formatted(server.url()));
+            try (Command run = terminal.start("bin/millrace run audit.yaml")) {
+                await().ignoreExceptions()
+                        .until(() -> Sql.rows(target, "SELECT * FROM stock").size() == 1);
+                run.stop();
+            }
+            Sql.execute(server.url(), """
+        UPDATE stock SET old = 'b'; INSERT INTO stock VALUES (2, 'c'); DELETE FROM stock WHERE id = 2;
+        ALTER TABLE stock ADD n int NOT NULL DEFAULT 0; UPDATE stock SET n = 1;
+        ALTER TABLE stock DROP old; UPDATE stock SET n = 2""");
+
+            terminal.start("bin/millrace run audit.yaml");
+
+            await().ignoreExceptions().untilAsserted(() -> assertThat(
+                            Sql.rows(target, "SELECT concat(id, old, n) AS text FROM stock ORDER BY id, valid_from"))
+                    .extracting(row -> row.get("text"))
+                    .containsExactly("1a", "1b", "1b1", "12", "2c"));
+        }
+    }
+
+    @Test
+    void a_fresh_run_without_any_record_ends_all_versions() throws IOException {
+        try (var terminal = new Terminal(folder)) {
+            Files.writeString(folder.resolve("few.yaml"), """
+        sources: {stock: {path: stock.csv, key: id, mirror: true}}
+        sinks: {past: {url: "jdbc:sqlite:past.db", history: true, where: n < 100}}
+        """);
+            Files.writeString(folder.resolve("stock.csv"), "id,n\n1,1\n");
+            terminal.run("bin/millrace run few.yaml");
+            Files.writeString(folder.resolve("stock.csv"), "id,n\n1,500\n");
+            terminal.run("bin/millrace run few.yaml --fresh");
+
+            assertThat(Sql.rows(
+                            "jdbc:sqlite:" + folder.resolve("past.db"),
+                            "SELECT n, valid_to IS NULL AS holds FROM stock"))
+                    .containsExactly(Map.of("n", 1, "holds", 0));
+        }
     }
 }

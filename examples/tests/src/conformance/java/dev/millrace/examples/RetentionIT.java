@@ -209,6 +209,31 @@ class RetentionIT {
     }
 
     @Test
+    void the_history_of_another_pipeline_ends_the_compaction_of_its_topic() throws Exception {
+        write("rates.csv", "id\n1\n");
+        write("rates.yaml", """
+        name: rates
+        sources: {rates: {path: rates.csv, key: id, mirror: true, follow: true}}
+        sinks: {now: {url: "jdbc:sqlite:rates.db"}}
+        """);
+        write("past.yaml", """
+        name: past
+        format: avro
+        topics: {rates: {}}
+        sinks: {all: {url: "jdbc:sqlite:past.db", from: [rates], history: true}}
+        """);
+        apply("rates.yaml");
+        assertThat(setting("rates", "cleanup.policy")).isEqualTo("compact");
+
+        apply("past.yaml");
+
+        awaitRows("past.db", "SELECT id || '' AS row FROM rates WHERE valid_to IS NULL", "1");
+        await().untilAsserted(
+                        () -> assertThat(setting("rates", "cleanup.policy")).isEqualTo("delete"));
+        assertThat(setting("rates", "retention.ms")).isEqualTo("-1");
+    }
+
+    @Test
     void apply_corrects_earlier_topics_and_parts_report_deleted_records() throws Exception {
         admin.createTopics(List.of(
                         new NewTopic("people", 1, (short) 1),

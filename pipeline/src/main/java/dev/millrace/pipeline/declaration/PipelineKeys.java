@@ -18,7 +18,7 @@ enum PipelineKeys {
             "path url type layout topic tables key follow mirror every cursor where select config run.if run.unless"),
     SINK(
             "{url: \"jdbc:sqlite:report.db\"}",
-            "path url type from table events history where select config run.if run.unless"),
+            "path url type from table history events where select config run.if run.unless"),
     JOB("{source: Sales.java}", "sql grace idle functions source class instances config settings"),
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),
     NOTIFY("{url: \"${env:ALERTS}\"}", "url"),

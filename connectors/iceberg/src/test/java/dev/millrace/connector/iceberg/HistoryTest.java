@@ -7,12 +7,15 @@ import dev.millrace.connector.iceberg.config.SinkConfig;
 import dev.millrace.connector.iceberg.sink.IcebergTarget;
 import dev.millrace.rows.connect.Mirror;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +91,7 @@ class HistoryTest {
         put(5, 2, 8);
         worker.flush();
 
-        assertThat(versions()).containsExactly("1 7 1 null", "2 8 5 null", "2 text 1 5", "3 gone 1 now");
+        assertThat(versions()).containsExactly("1 7 1 5", "1 7 5 null", "2 8 5 null", "2 text 1 5", "3 gone 1 now");
     }
 
     @ParameterizedTest
@@ -103,5 +106,26 @@ class HistoryTest {
 
         assertThatThrownBy(worker::flush).hasMessageContainingAll("a history of rows", "choose another table");
         assertThat(worker.rows()).hasSize(1);
+    }
+
+    @Test
+    void a_column_that_becomes_text_has_the_text_of_its_source() {
+        put(1, 1, new SchemaAndValue(Decimal.schema(3), new BigDecimal("1.500")));
+        worker.flush();
+        put(2, 1, "1.5");
+        worker.flush();
+
+        assertThat(versions()).containsExactlyInAnyOrder("1 1.500 1 2", "1 1.5 2 null");
+    }
+
+    @Test
+    void an_equal_row_of_a_new_topic_keeps_its_version() {
+        put(1, 1, "a");
+        worker.flush();
+        worker.renewTopic();
+        put(5, 1, "a");
+        worker.flush();
+
+        assertThat(versions()).containsExactly("1 a 1 null");
     }
 }

@@ -40,6 +40,13 @@ final class Histories {
                         topic);
             }
         }
+        sink.end()
+                .keepLastRows(
+                        sink,
+                        sink.topics().stream()
+                                .map(topics -> topics.start() + (topics.isOne() ? "" : "*"))
+                                .toList(),
+                        false);
         return true;
     }
 }

@@ -139,4 +139,15 @@ class TopicKindRulesTest {
         assertThat(kind("totals", yaml)).isEqualTo(TopicKind.TABLE);
         assertThat(kind("foreign", yaml)).isNull();
     }
+
+    @Test
+    void the_topics_of_a_history_keep_all_records() throws IOException {
+        String history = "sinks: {out: {url: 'jdbc:sqlite:b.db', history: true}}\n";
+        String mirror = "sources: {shop: {url: 'jdbc:sqlite:a.db', mirror: true%s}}\n";
+
+        assertThat(kind("shop.a", mirror.formatted(", tables: [a]") + history)).isEqualTo(TopicKind.ARCHIVE);
+        assertThat(createdBy("job-shop", mirror.formatted("") + history)).isEqualTo(TopicKind.ARCHIVE);
+        assertThat(createdBy("job-shop", mirror.formatted(", config: {mirror.history: true}") + TO_DATABASE))
+                .isEqualTo(TopicKind.ARCHIVE);
+    }
 }

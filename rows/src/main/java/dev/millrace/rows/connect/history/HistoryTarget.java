@@ -1,17 +1,16 @@
 package dev.millrace.rows.connect.history;
 
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -27,7 +26,8 @@ public final class HistoryTarget implements SinkTarget {
     private final SinkTarget stored;
     private final VersionRecords versions = new VersionRecords(InstantSource.system());
     private final Map<TargetRow.Layout, View> views = new HashMap<>();
-    private final Set<String> keyless = new HashSet<>();
+    /** By table, the columns that name a row. */
+    private final Map<String, List<String>> keys = new HashMap<>();
 
     /** @param stored takes the results of {@link VersionRecords} */
     public HistoryTarget(SinkTarget stored) {
@@ -51,15 +51,30 @@ public final class HistoryTarget implements SinkTarget {
 
     @Override
     public @Nullable TargetRow expect(SinkRecord record) {
-        TargetRow row = stored.expect(versions.of(Mirror.deletedRow(record).orElse(record)));
+        TargetRow row = stored.expect(versions.of(Mirror.deletedRow(record).orElseGet(() -> withValue(record))));
         if (row == null) {
             return null;
         }
-        String table = row.layout().table();
-        if (VersionRecords.hasKey(record) ? keyless.remove(table) : keyless.add(table)) {
+        List<String> key =
+                Mirror.hasRowId(record) ? List.of(History.KEY_HASH) : versions.keyColumnsOf(record.originalTopic());
+        if (!key.equals(keys.put(row.layout().table(), key))) {
             views.clear();
         }
         return shown(row, record.value() == null);
+    }
+
+    /** Turns a tombstone into a row that has only its key. */
+    private static SinkRecord withValue(SinkRecord record) {
+        return record.value() != null || TableDescription.isAllOf(record)
+                ? record
+                : record.newRecord(
+                        record.topic(),
+                        record.kafkaPartition(),
+                        record.keySchema(),
+                        record.key(),
+                        null,
+                        Map.of(),
+                        record.timestamp());
     }
 
     @Override
@@ -92,25 +107,26 @@ public final class HistoryTarget implements SinkTarget {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         List<Integer> places = new ArrayList<>();
-        if (!keyless.contains(layout.table()) && names.contains(History.KEY_HASH)) {
-            places.add(names.indexOf(History.KEY_HASH));
-        }
-        int keys = places.size();
+        keys.getOrDefault(layout.table(), List.of()).stream()
+                .map(name -> names.indexOf(name.toLowerCase(Locale.ROOT)))
+                .filter(place -> place >= 0)
+                .forEach(places::add);
+        int keyCount = places.size();
         IntStream.range(0, names.size())
-                .filter(place -> !History.COLUMNS.contains(names.get(place)))
+                .filter(place -> !places.contains(place) && !History.COLUMNS.contains(names.get(place)))
                 .forEach(places::add);
         return new View(
                 new TargetRow.Layout(
                         layout.table(),
                         places.stream().map(layout.columns()::get).toList(),
-                        keys),
+                        keyCount),
                 places,
                 names.indexOf(History.TO));
     }
 
     @Override
     public List<String> omissions() {
-        return List.of("of a history, only the current versions are compared");
+        return List.of("of a history, only the current versions are compared, and --repair changes none");
     }
 
     /** The sink itself ends the versions that a new topic lacks. */

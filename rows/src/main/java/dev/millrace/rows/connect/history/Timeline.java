@@ -109,7 +109,7 @@ public final class Timeline<P> {
         if (oldest == null) {
             return;
         }
-        if (rules.hasSourceTimes() && oldest.from == time && oldest.hash != Version.KEYLESS) {
+        if ((rules.hasSourceTimes() || rules.renews) && oldest.from == time && oldest.hash != Version.KEYLESS) {
             lastStart = time - 1;
             remove(oldest);
         } else {

@@ -109,16 +109,15 @@ public final class VersionRecords {
     public static Table of(Table table) {
         SinkRecord record = table.record();
         try {
-            return table.withMirrored(false)
-                    .withRecord(record.newRecord(
-                            record.topic(),
-                            record.kafkaPartition(),
-                            null,
-                            null,
-                            schemaOf(record.valueSchema()),
-                            null,
-                            null,
-                            List.of()));
+            return table.withRecord(record.newRecord(
+                    record.topic(),
+                    record.kafkaPartition(),
+                    null,
+                    null,
+                    schemaOf(record.valueSchema()),
+                    null,
+                    null,
+                    List.of()));
         } catch (ValueException e) {
             throw refusal(record, e);
         }
@@ -137,12 +136,8 @@ public final class VersionRecords {
                 .schema;
     }
 
-    static boolean hasKey(SinkRecord record) {
-        return record.key() != null && !Mirror.isKeyless(record);
-    }
-
     private Struct rowOf(SinkRecord record) throws ValueException {
-        boolean hasKey = hasKey(record);
+        boolean hasKey = record.key() != null && !Mirror.isKeyless(record);
         boolean deletes = record.value() == null;
         SinkRecord withRow = Mirror.deletedRow(record).orElse(record);
         Struct key = hasKey

@@ -84,6 +84,7 @@ class TimelineTest {
         "OF_SOURCE, 1+, 5+ 5+ 5+, 1+ 5+ 6+",
         "OF_SOURCE, 1+ 3- 500000+, 1+ 3- 500000+, 1+3 500000+",
         "OF_SOURCE, 1+ 1+ 5-, 1+ 1+ 5-, 1+5 2+",
+        "OF_RECORDS, 1a 2b, 1a 2b, 1a2 2b",
         "OF_INPUT, 1a, 1a, 1a",
         "OF_INPUT, 1a, 2b, 1a99 99b"
     })

@@ -201,6 +201,8 @@ public final class Lake implements AutoCloseable {
         if (url.startsWith("jdbc:sqlite:")) {
             properties.putIfAbsent("jdbc.busy_timeout", Long.toString(TIMEOUT.toMillis()));
         } else {
+            // In MariaDB, Iceberg would take the tables of another database's catalog for its own.
+            properties.putIfAbsent("jdbc.nullDatabaseMeansCurrent", "true");
             properties.putIfAbsent(
                     "jdbc.socketTimeout",
                     Long.toString(url.startsWith("jdbc:postgresql:") ? TIMEOUT.toSeconds() : TIMEOUT.toMillis()));

@@ -10,7 +10,6 @@ import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.history.Timeline;
 import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,14 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** The changes of a table since its last commit. One thread. */
 public final class PendingChanges implements AutoCloseable {
 
-    /** Another engine may have removed older files as orphans. */
-    private static final long TRUSTED_MS = Duration.ofHours(1).toMillis();
-
     private final LakeTable table;
     private final boolean keepsHistory;
     private final List<Segment> segments = new ArrayList<>();
     private @Nullable Segment last;
-    private long firstChangeMs;
+
     private boolean truncates;
     private boolean mayBeCommitted;
 
@@ -57,7 +53,7 @@ public final class PendingChanges implements AutoCloseable {
     public void add(Change change, PartitionSpec spec) throws IOException, ValueException {
         if (last == null || !last.takes(change)) {
             finish();
-            firstChangeMs = last == null ? table.nowMs() : firstChangeMs;
+
             last = new Segment(table, spec, change.columns(), change.key());
             segments.add(last);
         }
@@ -90,9 +86,7 @@ public final class PendingChanges implements AutoCloseable {
 
     /** Applies the finished changes to a version of the table. Can be repeated for another version. */
     public void applyTo(Contents contents, Columns columns) throws IOException {
-        if (table.nowMs() - firstChangeMs > TRUSTED_MS) {
-            requireFiles();
-        }
+        requireFiles();
         if (keepsHistory) {
             applyVersions(contents);
         } else {
@@ -127,6 +121,7 @@ public final class PendingChanges implements AutoCloseable {
         }
     }
 
+    /** Another engine may have removed them as orphans during an outage of the catalog. */
     private void requireFiles() throws IOException {
         for (String url : urls()) {
             if (!table.files.locate(url).isFile()) {

@@ -15,6 +15,7 @@ import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.history.Timeline;
 import dev.millrace.rows.connect.history.VersionRecords;
+import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.time.InstantSource;
@@ -71,6 +72,26 @@ final class Histories {
         return delivered.stream().map(records::of).toList();
     }
 
+    /** Has the new topics of known tables delivered in one step when they are complete, even if they have no positions or no records. */
+    void prepare(Set<String> topics, TableSinkContext worker) {
+        worker.replace(topics.stream()
+                .filter(topic -> !partitions.hasMarkOf(topic)
+                        && !tables.described().tablesOf(topic, true).isEmpty())
+                .collect(Collectors.toSet()));
+    }
+
+    /** The table of another connector may be in another schema, so only a record renews that. */
+    void onAttempt(Set<String> completed) {
+        completed.forEach(topic -> tables.described().tablesOf(topic, false).forEach(this::renew));
+    }
+
+    private void renew(Catalog.Table table) {
+        if (!rulesOf(table).renews() && database.catalog().hasRow(table.name(), "1 = 1")) {
+            renewedAtMicros = renews() ? renewedAtMicros : nowMicros();
+            renewed.add(table);
+        }
+    }
+
     void onDescription(SinkRecord description, boolean isOfStep) throws RowException {
         try {
             Optional.ofNullable(tables.find(tables.of(TableDescription.blankRow(description))))
@@ -92,9 +113,8 @@ final class Histories {
                         table.name(),
                         owner);
             }
-            if (!partitions.hasMarkOf(topic) && database.catalog().hasRow(table.name(), "1 = 1")) {
-                renewedAtMicros = renews() ? renewedAtMicros : nowMicros();
-                renewed.add(table);
+            if (!partitions.hasMarkOf(topic)) {
+                renew(table);
             }
         }
         times.put(table.name(), VersionRecords.timesOf(record));

@@ -190,6 +190,7 @@ public final class Sink implements TableWriter {
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
             stored.putAll(partitions.open(assigned, topicIds, worker));
+            Optional.ofNullable(writer.histories()).ifPresent(histories -> histories.prepare(ownTopics, worker));
         });
         return stored;
     }

@@ -91,6 +91,9 @@ final class StepWriter {
                 forgetLastStep();
             }
             replacement.onAttempt(completed);
+            if (histories != null) {
+                histories.onAttempt(completed);
+            }
             step = given;
             ordered = given.restarts() == 0 ? null : new OrderedStep(given, this, parts, config);
             parts.transactions.setNetted(ordered != null);

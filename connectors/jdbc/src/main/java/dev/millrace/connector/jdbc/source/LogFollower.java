@@ -69,6 +69,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private final MirroredTables tables;
     private final TableLoader loader;
     private final Readings readings;
+    private final Set<TableName> withGaps = new HashSet<>();
     private final Set<Object> setbacks = new HashSet<>();
 
     private SourceEvent.Outdated outdated = SourceEvent.Outdated.NONE;
@@ -295,7 +296,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (!commit.isExact() && !hasWarnedOfEarlyValues) {
             hasWarnedOfEarlyValues = true;
             Code.INCOMPLETE_TARGET.warn(
-                    "A version in the history may have a later generated or long value, since the log lacks those;"
+                    "A version in the history may lack a generated or long value, or have a later one, since those are not in the log;"
                             + " give a table without generated columns REPLICA IDENTITY FULL.");
         }
     }
@@ -333,6 +334,11 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void onUntold(@Nullable MirroredTable table) {
         if (table != null) {
+            if (times != null && table.isLogged() && withGaps.add(table.name)) {
+                Code.INCOMPLETE_TARGET.warn(
+                        "The history of {} may lack versions until the table has been read again, since the log does not tell all its changes.",
+                        table.records.subject());
+            }
             table.nextState = table.nextState == State.MUTED ? State.MUTED : State.STALE;
             if (table.state == State.EQUAL) {
                 tables.move(table, State.STALE);

@@ -224,7 +224,12 @@ final class MirroredTable {
                 .reader();
         keys.begin(keyColumns());
         records.reader().begin(planner.relation().columns());
-        return new LoggedTable(name, planner.relation(), records.reader(), keys);
+        return new LoggedTable(
+                name,
+                planner.relation(),
+                records.reader(),
+                keys,
+                planner.config().feedsHistory ? () -> newRecords().reader() : null);
     }
 
     void addRecords(LogEvent.Change change, Map<String, ?> offset, List<SourceRecord> batch) {

@@ -197,8 +197,10 @@ final class Decoder {
 
     /** Returns null if the row does not fit its table's description. */
     private @Nullable LogEvent change(Message.Row row, SlotStream stream) throws SQLException, InterruptedException {
-        PublishedTable table = tables.get(row.table());
-        if (table == null || !table.accept(Objects.requireNonNull(layouts.get(row.table())))) {
+        PublishedTable present = tables.get(row.table());
+        Message.Layout layout = Objects.requireNonNull(layouts.get(row.table()));
+        PublishedTable table = present == null ? null : present.asOf(layout, sql, driver);
+        if (table == null || !table.accept(layout)) {
             return null;
         }
         Message.Values after = row.after() == null ? null : table.arrange(row.after(), row.before());
@@ -218,7 +220,7 @@ final class Decoder {
             if (!wanted.isExact) {
                 inexact.add(row.table(), Objects.requireNonNull(newKey), wanted.endLsn);
             }
-            after = wanted.row.absent().isEmpty() ? wanted.row : null;
+            after = wanted.row.absent().isEmpty() || table.mayLack(wanted.row.absent()) ? wanted.row : null;
             bytes += wanted.bytes;
         }
         boolean keepsKey = Arrays.deepEquals(oldKey, newKey);

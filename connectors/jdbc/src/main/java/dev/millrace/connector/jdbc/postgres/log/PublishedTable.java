@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,12 +26,14 @@ final class PublishedTable {
     /** A query's result has a domain's base type. */
     private static final String COLUMNS = """
             WITH RECURSIVE based (name, type, modifier, base, base_modifier) AS (
-                SELECT attname, atttypid, atttypmod, atttypid, atttypmod FROM pg_attribute
-                WHERE attrelid = CAST(? AS oid) AND attnum > 0 AND NOT attisdropped
+                %s
                 UNION ALL
                 SELECT name, type, modifier, typbasetype, typtypmod FROM based JOIN pg_type ON oid = base AND typtype = 'd')
             SELECT name, type, modifier, base, base_modifier, format_type(base, base_modifier), quote_ident(name)
             FROM based JOIN pg_type ON oid = base AND typtype <> 'd'""";
+
+    private static final String OF_TABLE =
+            " FROM pg_attribute WHERE attrelid = CAST(? AS oid) AND attnum > 0 AND NOT attisdropped";
 
     /** A column as the log, the driver and a statement know it. */
     record Column(Message.Column logged, Field field, String sqlType, String sql) {}
@@ -44,19 +47,24 @@ final class PublishedTable {
     /** The only row of both results. They are kept, since each makes a calendar for its first time. */
     private final List<Tuple> current = new ArrayList<>(1);
 
+    private final RowReader rows;
     private final ResultSet rowResult;
     private final ResultSet keyResult;
     private Message.@Nullable Layout layout;
 
     /** For each column its place in the layout, or -1. */
     private int[] places = {};
+    /** The last result of {@link #asOf}. */
+    private Map.@Nullable Entry<Message.Layout, PublishedTable> former;
 
-    private PublishedTable(LoggedTable table, List<Column> columns, BaseStatement driver) throws SQLException {
+    private PublishedTable(LoggedTable table, List<Column> columns, RowReader rows, BaseStatement driver)
+            throws SQLException {
+        this.rows = rows;
         this.table = table;
         this.columns = columns;
 
         this.key = table.relation().primaryKey().stream()
-                .mapToInt(table.relation().columnNames()::indexOf)
+                .mapToInt(columns.stream().map(column -> column.logged.name()).toList()::indexOf)
                 .toArray();
         Field[] fields = columns.stream().map(Column::field).toArray(Field[]::new);
         this.rowResult = driver.createDriverResultSet(fields, current);
@@ -67,18 +75,80 @@ final class PublishedTable {
     /** Returns null if the table has lost a column since its description. */
     static @Nullable PublishedTable read(Queries sql, BaseStatement driver, long oid, LoggedTable table)
             throws SQLException {
+        Map<String, Column> found =
+                describe(sql, "SELECT attname, atttypid, atttypmod, atttypid, atttypmod" + OF_TABLE, oid);
+        List<String> present = table.relation().columnNames();
+        return found.keySet().containsAll(present)
+                ? new PublishedTable(table, present.stream().map(found::get).toList(), table.rows(), driver)
+                : null;
+    }
+
+    /** @param selection gives a column's name, and twice its type and modifier */
+    private static Map<String, Column> describe(Queries sql, String selection, Object... parameters)
+            throws SQLException {
         Map<String, Column> found = new HashMap<>();
-        for (List<String> row : sql.rows(COLUMNS, oid)) {
+        for (List<String> row : sql.rows(COLUMNS.formatted(selection), parameters)) {
             var logged =
                     new Message.Column(row.get(0), Integer.parseUnsignedInt(row.get(1)), Integer.parseInt(row.get(2)));
             var field = new Field(
                     row.get(0), Integer.parseUnsignedInt(row.get(3)), (short) 0, Integer.parseInt(row.get(4)));
             found.put(row.get(0), new Column(logged, field, row.get(5), row.get(6)));
         }
-        List<String> names = table.relation().columnNames();
-        return found.keySet().containsAll(names)
-                ? new PublishedTable(table, names.stream().map(found::get).toList(), driver)
-                : null;
+        return found;
+    }
+
+    /** Returns the table for the rows of a layout. For a history, that has the layout's own columns, and else it is this one. */
+    PublishedTable asOf(Message.Layout logged, Queries sql, BaseStatement driver) throws SQLException {
+        if (table.formerRows() == null || !accept(logged)) {
+            return this;
+        }
+        if (former == null || !former.getKey().equals(logged)) {
+            former = Map.entry(logged, withColumnsOf(logged, table.formerRows().get(), sql, driver));
+        }
+        return former.getValue();
+    }
+
+    /** A column whose type has been dropped is left out. */
+    private PublishedTable withColumnsOf(Message.Layout logged, RowReader reader, Queries sql, BaseStatement driver)
+            throws SQLException {
+        List<String> generated = sql.column(
+                "SELECT attname" + OF_TABLE + " AND attgenerated <> ''", Integer.toUnsignedLong(logged.table()));
+        List<Column> kept = new ArrayList<>();
+        List<ResultColumn> results = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (places[i] >= 0 || generated.contains(columns.get(i).logged.name())) {
+                kept.add(columns.get(i));
+                results.add(table.relation().columns().get(i));
+            }
+        }
+        for (Message.Column old : logged.columns()) {
+            Column gone = results.stream().anyMatch(result -> result.name().equals(old.name()))
+                    ? null
+                    : describe(
+                                    sql,
+                                    "SELECT n, t, m, t, m FROM (VALUES (CAST(? AS name), CAST(? AS oid), CAST(? AS int))) old (n, t, m)",
+                                    old.name(),
+                                    Integer.toUnsignedLong(old.type()),
+                                    old.modifier())
+                            .get(old.name());
+            if (gone != null) {
+                kept.add(gone);
+                results.add(reader.columnOf(driver.createDriverResultSet(new Field[] {gone.field}, List.of())
+                        .getMetaData()));
+            }
+        }
+        reader.begin(results);
+        return kept.equals(columns) ? this : new PublishedTable(table, kept, reader, driver);
+    }
+
+    /** Returns whether a history gets a deleted row with nulls for these values, rather than no version at all. */
+    boolean mayLack(BitSet absent) {
+        return table.formerRows() != null
+                && absent.stream().allMatch(place -> rows.declaredSchema()
+                        .fields()
+                        .get(place)
+                        .schema()
+                        .isOptional());
     }
 
     /** Prepares for the rows of a layout. Returns whether they have their old and their new key. */
@@ -128,7 +198,7 @@ final class PublishedTable {
     }
 
     Struct readRow(Message.Values row) throws SQLException {
-        return decode(table.rows(), rowResult, row.texts());
+        return decode(rows, rowResult, row.texts());
     }
 
     Struct readKey(byte[][] texts) throws SQLException {

@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.ValueType;
@@ -144,7 +145,7 @@ public final class ColumnGrowth {
         }
         boolean isWider = engine.fragments().isType(ofSource.type())
                 && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
-        if (!isWider && warned.add(List.of(table, column.name(), ofSource.type()))) {
+        if (!isWider && !isHistory(table) && warned.add(List.of(table, column.name(), ofSource.type()))) {
             Code.TABLE_MISMATCH.warn(
                     "Column {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
                     statements.terms().of(table, column.name()),
@@ -152,6 +153,12 @@ public final class ColumnGrowth {
                     Printable.line(ofSource.type()));
         }
         return isWider;
+    }
+
+    private boolean isHistory(TableName table) {
+        return makers(table).stream()
+                .flatMap(note -> Objects.requireNonNull(note.made()).columns().stream())
+                .anyMatch(made -> made.name().equalsIgnoreCase(History.KEY_HASH));
     }
 
     /** Notes a column that the sink has added or widened. */

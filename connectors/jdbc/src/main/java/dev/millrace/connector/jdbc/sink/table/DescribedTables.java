@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
@@ -135,6 +136,17 @@ public final class DescribedTables {
                 && !note.prepared()
                 && notes.own().contains(note)
                 && note.origin().topic().equals(topic);
+    }
+
+    /** Returns the tables that have been written for a topic, under the name that this sink gives it. */
+    public List<Catalog.Table> tablesOf(String topic, boolean byAnyConnector) {
+        return (byAnyConnector ? notes.all() : notes.own().stream())
+                .filter(note -> note.origin().topic().equals(topic)
+                        && note.origin().setting().equals(rules.setting().apply(topic)))
+                .map(TableNote::name)
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(statements.find(name)))
+                .toList();
     }
 
     /** Returns whether a table was made for a topic that begins again, and has no rows. */

@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.infer.TypeBounds;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
@@ -70,7 +71,9 @@ final class GrownTypes {
         } else if (!isNumbers && !Set.of(Kind.JSON, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
-        if (column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
+        // No reading replaces the earlier versions of a history, so their column has to hold both kinds.
+        boolean isOfHistory = keys.stream().anyMatch(key -> key.name().equals(History.KEY_HASH));
+        if (isOfHistory || column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
         }
         if (column.kind() == Kind.ARRAY && column.single().scale() == ColumnType.UNDECLARED_SCALE) {

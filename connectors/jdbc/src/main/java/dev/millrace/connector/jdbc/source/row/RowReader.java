@@ -18,6 +18,7 @@ import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,6 +110,11 @@ public final class RowReader {
     /** Returns the table or query as the subject of a problem. */
     public Term subject() {
         return subject;
+    }
+
+    /** Describes the only column of a result. */
+    public ResultColumn columnOf(ResultSetMetaData result) throws SQLException {
+        return new ResultColumn(result.getColumnLabel(1), sqlTypes.type(result, 1), true);
     }
 
     public boolean readsAsStored() {
