@@ -172,7 +172,10 @@ public final class IcebergWriter implements TableWriter {
     private void take(Collection<SinkRecord> records, @Nullable SinkStep step) throws IOException {
         isSynced = false; // A failure leaves a part of the batch in the tables.
         openStep = step;
-        hasGathered |= !records.isEmpty();
+        if (!hasGathered && !records.isEmpty()) {
+            contact.onLongWork(this); // The first rows of a commit load their tables, and open their files.
+            hasGathered = true;
+        }
         if (!(records instanceof ColumnarSinkRecords batch && !badRecords.awaitsCorrection() && takeBatch(batch))) {
             for (SinkRecord record : records) {
                 takeRecord(record);
