@@ -97,7 +97,6 @@ final class HealthWatch {
     }
 
     private @Nullable Standstill ownWait(PluginThread thread, long nowMs) {
-
         boolean starts = thread.state() == RunState.UNASSIGNED;
         Vitals.Call call = starts ? Vitals.Call.START : thread.vitals().call();
         if (call == Vitals.Call.PLUGIN && thread.vitals().doesLongWork()) {

@@ -172,7 +172,6 @@ final class Histories {
 
     /** Ends an attempt at a step, whatever its outcome. */
     void endStep() {
-
         renewed.clear();
         seen.clear();
         begun = 0;
