@@ -133,7 +133,7 @@ final class PublishedTable {
                             .get(old.name());
             if (gone != null) {
                 kept.add(gone);
-                results.add(reader.columnOf(driver.createDriverResultSet(new Field[] {gone.field}, List.of())
+                results.add(reader.columnOf(driver.createDriverResultSet(new Field[] {gone.field()}, List.of())
                         .getMetaData()));
             }
         }
