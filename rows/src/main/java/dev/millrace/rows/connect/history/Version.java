@@ -4,7 +4,7 @@ package dev.millrace.rows.connect.history;
 public final class Version<P> {
     /** The end of a current version. */
     public static final long OPEN = Long.MAX_VALUE;
-    /** The end of a current version that a new topic has yet to send again: 9999-01-01. No commit has it. */
+    /** The end of a current version that a new topic has yet to send again: 9999-01-01. It is replaced before the commit. */
     public static final long UNCONFIRMED = 253_370_764_800_000_000L;
 
     /** The hash of a row without a key. Its key's hash covers all values, and equal rows are current side by side. */

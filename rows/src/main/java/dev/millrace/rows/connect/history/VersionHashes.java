@@ -53,7 +53,7 @@ final class VersionHashes {
         return HexFormat.of().formatHex(digest.digest(), 0, KEY_BYTES);
     }
 
-    /** Returns the key's hash for a row without a key. */
+    /** Returns the key's hash from all fields of a composite key, or of a row without a key. */
     String ofAll(Struct row, List<Field> byName) {
         return HexFormat.of().formatHex(digestOf(row, byName), 0, KEY_BYTES);
     }

@@ -24,7 +24,7 @@ final class VersionLayout {
     private static final String PREFIX = "source_";
 
     final Schema schema;
-    /** The value's fields, in the order of their hash. */
+    /** The value's fields, sorted by name for hashing. */
     final List<Field> byName;
 
     final List<String> keyColumns;

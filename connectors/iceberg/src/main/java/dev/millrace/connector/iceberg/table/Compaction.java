@@ -25,7 +25,7 @@ public final class Compaction {
     /** Fewer appended files don't pay for their merge. */
     private static final int APPENDED_FILES_MIN = 5;
 
-    /** In a table at rest, a file loses its deletes once it has had a commit for each so many of its bytes. That bounds the average cost of a commit. */
+    /** In a table at rest, a file with deletes is rewritten when its size is at most this many bytes times its age in commits. */
     private static final long RESTING_BYTES_PER_COMMIT = 128 << 10;
 
     private Compaction() {}

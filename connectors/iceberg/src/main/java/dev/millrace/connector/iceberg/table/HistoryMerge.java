@@ -16,8 +16,8 @@ import org.apache.kafka.common.utils.Utils;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Applies changes to a history table. Their files have a current version for each. This deletes the rows that are no versions, and writes
- * those again whose periods change. One thread.
+ * Applies changes to a history table. Each change was written as a current version. This deletes the rows that add nothing, and
+ * rewrites those whose periods change. One thread.
  */
 final class HistoryMerge implements Closeable {
     private final LakeTable table;

@@ -57,7 +57,7 @@ final class Histories {
     private final Set<String> seen = new HashSet<>();
     private final List<Catalog.Table> renewed = new CopyOnWriteArrayList<>();
     private volatile long renewedAtMicros;
-    private int begun;
+    private int begunRenewals;
 
     Histories(Database database, RowRules rowRules, Tables tables, Partitions partitions, InstantSource clock) {
         this.database = database;
@@ -151,8 +151,8 @@ final class Histories {
     }
 
     void beforeRows(LongTransaction transaction) {
-        while (begun < renewed.size()) {
-            Catalog.Table table = renewed.get(begun++);
+        while (begunRenewals < renewed.size()) {
+            Catalog.Table table = renewed.get(begunRenewals++);
             run(transaction, handle -> statementsFor(table, handle).beginRenewal());
         }
     }
@@ -174,7 +174,7 @@ final class Histories {
     void endStep() {
         renewed.clear();
         seen.clear();
-        begun = 0;
+        begunRenewals = 0;
     }
 
     /** Gives new tables the index for the sink's lookups, and one for those of their readers. Call it outside a step. */

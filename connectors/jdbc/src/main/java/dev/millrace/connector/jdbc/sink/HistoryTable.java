@@ -85,7 +85,7 @@ final class HistoryTable {
                         quote(columns.to),
                         quote(columns.hash),
                         dialect.quote(table.name()),
-                        // These are hexadecimal digits, and more than a driver takes parameters.
+                        // Literals avoid the limit on parameters, and the hashes have only hex digits.
                         timelines.keySet().stream().collect(Collectors.joining("','", "'", "'")));
         var withEnd = new Target(table, List.of(columns.key, columns.from, columns.to), 2);
         String preference = dialect.preferIndexes();

@@ -69,7 +69,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private final MirroredTables tables;
     private final TableLoader loader;
     private final Readings readings;
-    private final Set<TableName> withGaps = new HashSet<>();
+    private final Set<TableName> warnedOfGaps = new HashSet<>();
     private final Set<Object> setbacks = new HashSet<>();
 
     private SourceEvent.Outdated outdated = SourceEvent.Outdated.NONE;
@@ -334,7 +334,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void onUntold(@Nullable MirroredTable table) {
         if (table != null) {
-            if (times != null && table.isLogged() && withGaps.add(table.name)) {
+            if (times != null && table.isLogged() && warnedOfGaps.add(table.name)) {
                 Code.INCOMPLETE_TARGET.warn(
                         "The history of {} may lack versions until the table has been read again, since the log does not tell all its changes.",
                         table.records.subject());

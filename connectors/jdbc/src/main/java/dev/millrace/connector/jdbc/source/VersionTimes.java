@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the transactions and readings of a mirror their times, for a history. A sink takes changes with one time for one transaction. So where the log has
+ * Gives the transactions and readings of a mirror their times, for a history. A sink treats changes with equal times as one transaction. So where the log has
  * only whole seconds, each time is at least a microsecond after the last. Log's thread only.
  */
 final class VersionTimes {
