@@ -1,6 +1,7 @@
 package dev.millrace.connect.whole;
 
 import java.util.Collection;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory for the unfinished transactions of all sinks of a worker. Thread-safe. */
@@ -8,8 +9,12 @@ public final class HeldMemory {
 
     public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
 
+    /** With less than a few batches, a load could not begin before its end is known. */
+    private static final long AHEAD_BYTES_MIN = 4 * WholeTransactions.BATCH_BYTES;
+
     private final long bytesMax;
     private final AtomicLong used = new AtomicLong();
+    private final AtomicInteger sinks = new AtomicInteger();
 
     HeldMemory(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -19,6 +24,11 @@ public final class HeldMemory {
         used.addAndGet(bytes);
     }
 
+    /** Counts a sink that has got its first partition, or with -1 one that has lost its last. */
+    void addSinks(int difference) {
+        sinks.addAndGet(difference);
+    }
+
     /** A small group stays whole while the large ones of other sinks fill the memory. */
     boolean refuses(long groupBytes) {
         return used.get() > bytesMax && groupBytes > bytesMax / 16;
@@ -26,7 +36,7 @@ public final class HeldMemory {
 
     /** Returns how far one sink reads ahead. These records are not converted yet, and take a quarter of their estimate. */
     long aheadBytesMax() {
-        return bytesMax / 4;
+        return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, sinks.get())));
     }
 
     /** Returns how many bytes each of these lanes may read ahead. */

@@ -80,6 +80,7 @@ public final class WholeTransactions {
     private Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new LinkedHashMap<>();
     private long batchBytes;
     private long reservedBytes;
+    private boolean hasPartitions;
     private boolean holding;
 
     /** Keeps the task from spinning while a group waits for an open transaction. */
@@ -114,6 +115,7 @@ public final class WholeTransactions {
     public void onAssigned(Collection<TopicPartition> partitions) {
         partitions.forEach(partition -> lanes.put(partition, new Lane(partition)));
         lanes.values().forEach(lane -> lane.runs.forEach(run -> run.ends = null));
+        countAsSink();
     }
 
     public void onRevoked(Collection<TopicPartition> partitions) {
@@ -121,6 +123,14 @@ public final class WholeTransactions {
         partitions.forEach(stepped.partitions()::remove);
         corrections.onRevoked(partitions);
         reserve(0);
+        countAsSink();
+    }
+
+    private void countAsSink() {
+        if (hasPartitions == (lanes.isEmpty() && stepped.partitions().isEmpty())) {
+            hasPartitions = !hasPartitions;
+            memory.addSinks(hasPartitions ? 1 : -1);
+        }
     }
 
     /** Drops the records of a partition in which the task has moved the consumer. */
