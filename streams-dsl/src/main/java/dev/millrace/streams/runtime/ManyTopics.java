@@ -22,8 +22,14 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 record ManyTopics(Set<String> names) {
     private static final int FEW_MAX = 32;
 
-    /** The first record of a topic registers its schemas, within the transaction. */
-    private static final long FIRST_RECORD_MS = 50;
+    /**
+     * The time that a transaction gets for each topic. Its flush carries the changes of all groups through the views above them, which takes many
+     * times as long as reading did. A timeout would cost more than that: stores that have spilled are rebuilt from their changelogs.
+     */
+    private static final long TRANSACTION_MS_PER_TOPIC = 1_000;
+
+    /** Stays below the default of {@code max.poll.interval.ms}, and far below the brokers' default limit for transactions. */
+    private static final long TRANSACTION_MS_MAX = 240_000;
 
     /** Each partition takes a whole batch of the producer's buffer, which has twice this size. */
     private static final int ALL_BATCHES_BYTES = 16 << 20;
@@ -42,7 +48,7 @@ record ManyTopics(Set<String> names) {
 
     /** Returns the time that a transaction needs beyond the commit interval. */
     long transactionMs() {
-        return FIRST_RECORD_MS * names.size();
+        return Math.min(TRANSACTION_MS_MAX, TRANSACTION_MS_PER_TOPIC * names.size());
     }
 
     void addDefaults(Map<String, Object> producer, int usualBatchBytes) {
