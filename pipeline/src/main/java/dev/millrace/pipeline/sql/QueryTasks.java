@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.streams.errors.RecordFailedException;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -52,13 +54,23 @@ public final class QueryTasks {
     private final List<ByteTable> tables = new ArrayList<>();
     private final Counters counters = new Counters();
 
-    /** @param output receives the records of the result and of the changelogs */
+    private final MemoryAccount memory;
+
+    /**
+     * Builds the tasks.
+     *
+     * @param allowance takes the bytes that pending results and the recent rows of the stores use, and returns those that they may use
+     * @param output receives the records of the result and of the changelogs
+     */
     public QueryTasks(
             TopologyPlan plan,
             Set<TopicPartition> inputs,
             FailureResponse onBadRow,
             Supplier<TableStorage> storages,
+            LongUnaryOperator allowance,
             RecordCollector output) {
+        this.memory = new MemoryAccount(
+                () -> tables.stream().mapToLong(ByteTable::memoryBytes).sum(), allowance);
         var topics = new InternalTopics("query", plan);
         var exchange = new LocalExchange(LocalRoute.of(topics, true));
         if (!exchange.topics().containsAll(topics.repartitionTopics())) {
@@ -77,7 +89,14 @@ public final class QueryTasks {
                     .put(each, null));
             byTask.forEach((number, offsets) -> {
                 var setup = new TaskSetup(
-                        new TaskId(sub.id(), number), offsets, output, counters, stores, WatermarkPlan.NONE, exchange);
+                        new TaskId(sub.id(), number),
+                        offsets,
+                        output,
+                        counters,
+                        stores,
+                        WatermarkPlan.NONE,
+                        exchange,
+                        memory);
                 var task = new StreamTask(setup, sub, blueprint);
                 task.graph().start();
                 task.partitions().forEach(partition -> readers.put(partition, task));
@@ -139,9 +158,9 @@ public final class QueryTasks {
                 + Objects.requireNonNullElse(error.getCause(), error).getMessage());
     }
 
-    /** Flushes if operators hold many changes, and moves the recent rows of the stores to their storages if they take more than this. */
-    public void limitMemory(long recentBytesMax) {
-        boolean isFull = tables.stream().mapToLong(ByteTable::memoryBytes).sum() > recentBytesMax;
+    /** Flushes if operators hold many changes, and moves the recent rows of the stores to their storages if the memory is full. */
+    public void limitMemory() {
+        boolean isFull = memory.measureExcess() > 0;
         if (isFull || tasks.stream().anyMatch(task -> task.graph().commitRequested())) {
             flush(false);
         }

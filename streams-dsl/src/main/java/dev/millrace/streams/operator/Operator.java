@@ -80,10 +80,23 @@ public abstract class Operator {
         return Long.MAX_VALUE;
     }
 
-    /** Returns an estimate of the heap that the next flush frees outside the stores. Too much of it makes a commit due. */
+    /** Returns an estimate of the heap that the operator holds outside the stores, and that the next commit frees. */
     public long heldBytes() {
         return 0;
     }
+
+    /** Returns an estimate of the memory that {@link #spill} would free now, including that of the operator's store. */
+    public long spillableBytes(boolean maySend) {
+        return 0;
+    }
+
+    /**
+     * Frees memory without a commit. The call may come from any operator of the thread, also from one that this one is sending to.
+     *
+     * @param maySend whether the operator may send results early
+     * @see MemoryAccount
+     */
+    public void spill(boolean maySend) {}
 
     /**
      * Sends the results and changes that a commit must include. Operators upstream have done so by then.

@@ -64,4 +64,7 @@ public interface OperatorContext {
 
     /** Makes a commit due. */
     void requestCommit();
+
+    /** Returns the account of the task's thread. */
+    MemoryAccount memory();
 }

@@ -158,6 +158,7 @@ public final class OperatorChain implements TaskGraph {
         lastRecordMs = context.wallClockMs();
         Arrays.stream(backfills).forEach(Backfill::start);
         operators.values().forEach(Operator::start);
+        context.memory().add(operators.values());
     }
 
     @Override
@@ -329,6 +330,7 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public void close() {
+        context.memory().remove(operators.values());
         context.recentDrops.publish();
         operators
                 .values()

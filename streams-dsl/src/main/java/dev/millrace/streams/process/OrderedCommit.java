@@ -17,7 +17,9 @@ import java.util.List;
  */
 public final class OrderedCommit {
 
-    /** The heap that the changes of one thread may take before they make a commit due. */
+    /** The changes make a commit due when they take this part of their thread's memory, or 16 MiB. More would only make the commit long. */
+    private static final int MEMORY_DIVISOR = 8;
+
     private static final long HELD_BYTES_MAX = 16 << 20;
 
     private final List<OperatorChain> chains;
@@ -36,8 +38,8 @@ public final class OrderedCommit {
     }
 
     /** Returns whether the waiting changes take too much memory. */
-    public boolean isUrgent() {
-        return heldBytes() > HELD_BYTES_MAX;
+    public boolean isUrgent(long threadBytes) {
+        return heldBytes() > Math.min(HELD_BYTES_MAX, threadBytes / MEMORY_DIVISOR);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.millrace.streams.process;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.Stepping;
@@ -29,6 +30,7 @@ final class TaskContext implements OperatorContext {
     final Counters counters;
     final DropReport drops = new DropReport();
     final RecentDrops recentDrops;
+    private final MemoryAccount memory;
     private final FailurePolicy policy;
     private final FailedRecords failures;
     private final InstantSource wallClock;
@@ -57,6 +59,7 @@ final class TaskContext implements OperatorContext {
         this.taskId = task.id();
         this.collector = task.collector();
         this.exchange = task.exchange();
+        this.memory = task.memory();
         this.watermarks = task.watermarks();
         this.sourceTimes = new SourceTimes(watermarks);
         this.changes = new HeldChanges(collector, taskId.partition());
@@ -134,6 +137,11 @@ final class TaskContext implements OperatorContext {
     @Override
     public void requestCommit() {
         commitRequested = true;
+    }
+
+    @Override
+    public MemoryAccount memory() {
+        return memory;
     }
 
     /** Returns the headers of the current record, or null. */

@@ -161,7 +161,7 @@ public interface TaskGraph extends AutoCloseable {
         return false;
     }
 
-    /** Returns an estimate of the heap that the next flush frees outside the stores. */
+    /** Returns an estimate of the heap that the next commit frees outside the stores. */
     default long heldBytes() {
         return 0;
     }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.state.table.Tables;
@@ -20,16 +21,25 @@ public record TaskSetup(
         Counters counters,
         Tables tables,
         WatermarkPlan watermarks,
-        LocalExchange exchange) {
+        LocalExchange exchange,
+        MemoryAccount memory) {
 
-    /** Creates the surroundings of a task whose clocks move with each record, and which writes all its topics. */
+    /** Creates the surroundings of a task whose clocks move with each record, which writes all its topics, and which never spills. */
     public TaskSetup(
             TaskId id,
             Map<TopicPartition, @Nullable OffsetAndMetadata> committed,
             RecordCollector collector,
             Counters counters,
             Tables tables) {
-        this(id, committed, collector, counters, tables, WatermarkPlan.NONE, LocalExchange.NONE);
+        this(
+                id,
+                committed,
+                collector,
+                counters,
+                tables,
+                WatermarkPlan.NONE,
+                LocalExchange.NONE,
+                MemoryAccount.unlimited());
     }
 
     /** Creates the surroundings of a task whose tables are in memory. */

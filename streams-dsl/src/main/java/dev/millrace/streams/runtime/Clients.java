@@ -53,6 +53,9 @@ public final class Clients {
     /** A restoration reads records that exist. A fetch at the end of one changelog only holds up the others. */
     private static final int RESTORE_FETCH_WAIT_MS_MAX = 10;
 
+    /** Kafka's default of 50 MB for a whole fetch would let a few jobs with many partitions fill their worker's heap. */
+    private static final int PARTITIONS_PER_FETCH = 8;
+
     private static final int BATCH_BYTES = 64 * 1024;
     private static final int POLL_RECORDS_MAX = 1000;
 
@@ -83,6 +86,7 @@ public final class Clients {
 
     private final long commitWaitMsMax;
     private final String compression;
+    private final boolean sharesMemory;
 
     /** An aborted transaction of a mirror is no state of its source, whatever the application's own guarantee. */
     private final boolean mayFollowMirror;
@@ -98,6 +102,7 @@ public final class Clients {
         this.instanceId = settings.applicationId() + "-" + Objects.requireNonNullElse(hosting.instanceId(), processId);
         this.commitWaitMsMax = frontEnd.commitWaitMsMax();
         this.compression = frontEnd.compression();
+        this.sharesMemory = hosting.memory() != null;
         this.mayFollowMirror = hosting.input() != null && hosting.input().mayFollowMirror();
     }
 
@@ -127,8 +132,11 @@ public final class Clients {
         return supplier.admin(config);
     }
 
-    Consumer<byte[], byte[]> mainConsumer(int thread, Membership membership, @Nullable StandbyMembership standbys) {
+    /** @param fetchBytes the size of one partition's fetch in a host that runs many applications */
+    Consumer<byte[], byte[]> mainConsumer(
+            int thread, int fetchBytes, Membership membership, @Nullable StandbyMembership standbys) {
         Map<String, Object> config = consumer(KnownKeys.MAIN_CONSUMER_PREFIX);
+        limitFetches(config, fetchBytes);
         if (standbys != null) {
             standbys.configure(config);
         }
@@ -192,21 +200,29 @@ public final class Clients {
                         .trim();
     }
 
-    Consumer<byte[], byte[]> restoreConsumer(int thread) {
-        return consumerWithoutGroup(thread + "-restore-consumer", RESTORE_FETCH_WAIT_MS_MAX, "earliest");
+    Consumer<byte[], byte[]> restoreConsumer(int thread, int fetchBytes) {
+        Map<String, Object> config = withoutGroup(thread + "-restore-consumer", RESTORE_FETCH_WAIT_MS_MAX, "earliest");
+        limitFetches(config, fetchBytes);
+        return supplier.restoreConsumer(config);
+    }
+
+    private void limitFetches(Map<String, Object> config, int fetchBytes) {
+        if (sharesMemory && config.putIfAbsent(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, fetchBytes) == null) {
+            config.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, PARTITIONS_PER_FETCH * fetchBytes);
+        }
     }
 
     /** A standby whose position is gone may have missed deletions, so its consumer resets no offset. */
     Consumer<byte[], byte[]> standbyConsumer(int thread) {
-        return consumerWithoutGroup(thread + "-standby-restore-consumer", FETCH_WAIT_MS_MAX, "none");
+        return supplier.restoreConsumer(withoutGroup(thread + "-standby-restore-consumer", FETCH_WAIT_MS_MAX, "none"));
     }
 
     /** Returns the consumer of global tables, which has the settings of the restore consumers. */
     Consumer<byte[], byte[]> globalConsumer() {
-        return consumerWithoutGroup("global-consumer", FETCH_WAIT_MS_MAX, "earliest");
+        return supplier.restoreConsumer(withoutGroup("global-consumer", FETCH_WAIT_MS_MAX, "earliest"));
     }
 
-    private Consumer<byte[], byte[]> consumerWithoutGroup(String name, int fetchWaitMsMax, String offsetReset) {
+    private Map<String, Object> withoutGroup(String name, int fetchWaitMsMax, String offsetReset) {
         Map<String, Object> config = consumer(KnownKeys.RESTORE_CONSUMER_PREFIX);
         config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RESTORE_POLL_RECORDS_MAX);
         config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, fetchWaitMsMax);
@@ -214,7 +230,7 @@ public final class Clients {
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, offsetReset);
         config.remove(ConsumerConfig.GROUP_ID_CONFIG);
         config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
-        return supplier.restoreConsumer(config);
+        return config;
     }
 
     /** Returns a producer for single records outside any transaction. */

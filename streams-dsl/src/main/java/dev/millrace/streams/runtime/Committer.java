@@ -170,7 +170,8 @@ final class Committer {
         boolean requested = requestsSeen != requestsServed
                 || flushing
                 || tables.memoryIsUsedUp()
-                || new OrderedCommit(tasks.runningTasks()).isUrgent()
+                || new OrderedCommit(tasks.runningTasks())
+                        .isUrgent(engine.state.budget().rowBytesPerThread())
                 || tasks.commitRequested();
         if (engine.expectsEnd) {
             putOffMs = Math.max(putOffMs, FiniteCommits.delayMs(engine.settings, tasks.heldBytes()));

@@ -82,9 +82,6 @@ final class GlobalTables implements GlobalState {
         String layout = String.join(
                 " ", spec.name(), keys == null ? "" : keys.getClass().getName(), spec.layout());
         var table = new LocalGlobalTable(step.topic(), spec.name(), layout, engine.state.openGlobal(step.topic()));
-        if (tables.isEmpty()) {
-            engine.state.budget().addThreads(1);
-        }
         tables.add(table);
         return table;
     }
@@ -102,7 +99,7 @@ final class GlobalTables implements GlobalState {
             table.advance(offsets, nowMs, engine.stateSettings.checkpointIntervalMs());
             memoryBytes += table.store.rows().memoryBytes();
         }
-        if (memoryBytes > engine.state.budget().rowBytesPerThread()) {
+        if (memoryBytes > engine.state.budget().allowance(this, memoryBytes)) {
             Collections.max(
                             tables,
                             Comparator.comparingLong(table -> table.store.rows().memoryBytes()))
@@ -118,8 +115,6 @@ final class GlobalTables implements GlobalState {
     @Override
     public void close() {
         tables.forEach(table -> Utils.closeQuietly(table, "global table " + table.store.name()));
-        if (!tables.isEmpty()) {
-            engine.state.budget().addThreads(-1);
-        }
+        engine.state.budget().allowance(this, 0);
     }
 }

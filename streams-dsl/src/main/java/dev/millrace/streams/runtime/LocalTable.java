@@ -108,6 +108,12 @@ final class LocalTable {
         return Math.max(0, offset - checkpointOffset);
     }
 
+    /** Returns whether the task has written uncommitted rows to the disk, so that a restart would read the whole changelog. */
+    boolean isSpilled() {
+        Checkpoint last = storage.checkpoint();
+        return slot.running() && last != null && last.isSpill();
+    }
+
     void checkpoint(long wallClockMs, boolean evict) {
         if (offset != UNKNOWN) {
             rows.checkpoint(topicId, offset, wallClockMs, evict);

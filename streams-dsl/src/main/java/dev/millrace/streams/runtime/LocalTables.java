@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.StateDirectory;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.TableOwner;
@@ -26,6 +27,7 @@ final class LocalTables {
 
     private static final long CLEANUP_INTERVAL_MS = 10_000;
 
+    final MemoryAccount memory;
     private final StateDirectory directory;
     private final StateSettings settings;
     private final Clock clock;
@@ -37,6 +39,8 @@ final class LocalTables {
 
     LocalTables(StateDirectory directory, StateSettings settings, Clock clock) {
         this.directory = directory;
+        this.memory =
+                new MemoryAccount(this::memoryBytes, used -> directory.budget().allowance(this, used));
         this.settings = settings;
         this.clock = clock;
         checkpointAtMs = clock.nowMs();
@@ -58,9 +62,6 @@ final class LocalTables {
                 ? new LocalTable(slot, null, directory.openUnlogged(owner.name(), slot.id), owner)
                 : new LocalTable(
                         slot, new TopicPartition(topic, slot.id.partition()), directory.open(topic, slot.id), owner);
-        if (tables.isEmpty()) {
-            directory.budget().addThreads(1);
-        }
         tables.add(table);
         return table.rows;
     }
@@ -90,9 +91,8 @@ final class LocalTables {
     void close(TaskSlot slot) {
         List<LocalTable> closing =
                 tables.stream().filter(table -> table.slot == slot).toList();
-        if (tables.removeAll(closing) && tables.isEmpty()) {
-            directory.budget().addThreads(-1);
-        }
+        tables.removeAll(closing);
+        memory.measureExcess(); // Other threads may use the memory now.
         for (LocalTable table : closing) {
             Utils.closeQuietly(table.storage, "a table of task " + slot.id);
             table.rows.dropPacked();
@@ -105,7 +105,7 @@ final class LocalTables {
     }
 
     boolean memoryIsUsedUp() {
-        return memoryBytes() > directory.budget().rowBytesPerThread();
+        return memory.measureExcess() > 0 || memory.isFull();
     }
 
     /**
@@ -130,6 +130,12 @@ final class LocalTables {
         }
         if (memoryIsUsedUp()) {
             evict();
+        }
+        memory.onCommit();
+        for (LocalTable table : tables) {
+            if (table.isSpilled()) {
+                table.checkpoint(System.currentTimeMillis(), false);
+            }
         }
         long nowMs = clock.nowMs();
         if (closing || nowMs - unloggedAtMs >= settings.checkpointIntervalMs()) {
@@ -169,19 +175,20 @@ final class LocalTables {
     /** Frees a quarter of the memory. Large sets of changes go first, so that a load keeps its caches; then the largest tables are emptied. */
     private void evict() {
         for (LocalTable table : tables) {
-            if (table.rows.packedBytes() > directory.budget().rowBytesPerThread() / 8) {
+            if (table.rows.packedBytes() > memory.allowedBytes() / 8) {
                 table.checkpoint(System.currentTimeMillis(), false);
             }
         }
         var sizes = new HashMap<LocalTable, Long>();
         tables.forEach(table -> sizes.put(table, table.rows.memoryBytes()));
-        long excess = memoryBytes() - directory.budget().rowBytesPerThread() / 4 * 3;
+        long excess = memory.measureExcess() + memory.allowedBytes() / 4;
         while (excess > 0 && !sizes.isEmpty()) {
             LocalTable largest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue())
                     .getKey();
             excess -= requireNonNull(sizes.remove(largest));
             largest.checkpoint(System.currentTimeMillis(), true);
         }
+        memory.measureExcess();
     }
 
     void maybeRemoveUnused() {

@@ -82,6 +82,7 @@ public final class StreamThread implements Runnable {
 
     private final Engine engine;
     private final int number;
+    private final int inputs;
     private final Listener listener;
     private final Consumer<byte[], byte[]> consumer;
     private final @Nullable BlockCollector blocks;
@@ -136,7 +137,9 @@ public final class StreamThread implements Runnable {
                 engine.clock::nowMs,
                 ofStandbys != null && engine.settings.exactlyOnce());
         this.tables = new LocalTables(engine.state, engine.stateSettings, engine.clock);
-        this.consumer = engine.clients.mainConsumer(number, membership, ofStandbys);
+        this.inputs = engine.inputTopics().size();
+        int fetchBytes = engine.state.budget().addInputs(inputs);
+        this.consumer = engine.clients.mainConsumer(number, fetchBytes, membership, ofStandbys);
         // An application's subclass may change the records that it polls.
         this.blocks = consumer.getClass() == KafkaConsumer.class && ClientInternals.areKnown()
                 ? BlockCollector.installIn(consumer)
@@ -148,7 +151,7 @@ public final class StreamThread implements Runnable {
                 .orElse(null);
         this.admin = engine.clients.admin();
         this.transactionTimeout = engine.clients.transactionTimeout(engine.clock);
-        this.changelogs = new ChangelogReader(engine, admin, engine.clients.restoreConsumer(number));
+        this.changelogs = new ChangelogReader(engine, admin, engine.clients.restoreConsumer(number, fetchBytes));
         this.offsetReset = new OffsetReset(
                 consumer, engine.clients::offsetReset, engine.frontEnd::wallClockMs, engine.counters().gaps);
         this.topics = new TopicCheck(
@@ -514,6 +517,7 @@ public final class StreamThread implements Runnable {
 
     /** Closes each client on its own, so that a failing one doesn't keep the others open. */
     private void closeClients() {
+        engine.state.budget().removeInputs(inputs);
         topics.close();
         tasks.close();
         if (standbys != null) {

@@ -36,7 +36,7 @@ final class TaskScheduler {
         this.tasks = tasks;
         this.committer = committer;
         this.lag = lag;
-        this.turns = new TaskTurns(clock, tasks.exchange);
+        this.turns = new TaskTurns(clock, tasks.exchange, tasks.memory);
         this.workMsMax = Math.min(WORK_MS_MAX, engine.clients.maxPollIntervalMs() / 2);
     }
 

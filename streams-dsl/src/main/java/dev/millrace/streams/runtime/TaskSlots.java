@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.streams.operator.Caller;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.placement.StateLag;
 import dev.millrace.streams.plan.TaskId;
@@ -41,6 +42,7 @@ final class TaskSlots {
     private static final Duration OFFSETS_WAIT = Duration.ofSeconds(1);
 
     final LocalExchange exchange;
+    final MemoryAccount memory;
 
     private final Engine engine;
     private final Consumer<byte[], byte[]> consumer;
@@ -65,6 +67,7 @@ final class TaskSlots {
             ChangelogReader changelogs,
             LocalTables tables) {
         this.tables = tables;
+        this.memory = tables.memory;
         this.engine = engine;
         this.consumer = consumer;
         this.offsetReset = offsetReset;
@@ -137,13 +140,12 @@ final class TaskSlots {
         return callWaitMs() != Caller.NO_CALLS;
     }
 
-    /** Returns whether an operator has asked for a commit, or the operators hold as much memory as the thread's stores may. */
+    /** Returns whether an operator has asked for a commit. */
     boolean commitRequested() {
-        return any(TaskGraph::commitRequested)
-                || heldBytes() > engine.state.budget().rowBytesPerThread();
+        return any(TaskGraph::commitRequested);
     }
 
-    /** Returns an estimate of the heap that the next flush frees outside the stores. */
+    /** Returns an estimate of the heap that the next commit frees outside the stores. */
     long heldBytes() {
         return runningTasks.stream().mapToLong(task -> task.graph().heldBytes()).sum();
     }
@@ -384,7 +386,8 @@ final class TaskSlots {
                 (topic, owner) -> tables.open(slot, topic, owner),
                 engine.watermarkPlan.withPartitions(
                         topic -> consumer.partitionsFor(topic).size()),
-                exchange);
+                exchange,
+                memory);
         StandbyTask standby = standbys == null ? null : standbys.take(slot.id);
         if (standby == null) {
             slot.built(factory.create(setup));

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.evolution.Continuation;
 import dev.millrace.streams.evolution.StateOutline;
@@ -38,7 +39,8 @@ final class TopologyGuard {
      * @throws TopologyException if state or unprocessed records would be left behind without the user's consent, or an aggregate would be wrong
      */
     Continuation check() throws InterruptedException {
-        Continuation continuation = new LastTopology(admin, () -> engine.clients.restoreConsumer(0))
+        Continuation continuation = new LastTopology(
+                        admin, () -> engine.clients.restoreConsumer(0, MemoryBudget.FETCH_BYTES_MAX))
                 .continueWith(engine.settings.stateOutline(engine.topics));
         continuation.check();
         continuation

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.evolution.TableAggregate;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
@@ -12,6 +13,7 @@ import dev.millrace.streams.evolution.TopologyChange;
 import dev.millrace.streams.memory.MemoryInput;
 import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.operator.Caller;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.FirstRelease;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InternalTopics;
@@ -60,6 +62,7 @@ final class DrivenApplication {
     final Counters counters = new Counters();
 
     private final Settings settings;
+    private final MemoryAccount memory;
     private final TopicLog log;
     private final int partitions;
     private final Map<String, Integer> internalCounts = new HashMap<>();
@@ -89,6 +92,20 @@ final class DrivenApplication {
         this.log = log;
         this.partitions = partitions;
         this.nowMs = nowMs;
+        this.memory = accountOf(settings);
+    }
+
+    /** Operators spill only in a test that sets a limit, since that may add results in between. */
+    private MemoryAccount accountOf(Settings given) {
+        if (!given.given().containsKey(StateSettings.MEMORY_MAX_BYTES)) {
+            return MemoryAccount.unlimited();
+        }
+        long rowBytes = StateSettings.parse(given.given()).memoryBytesMax() / 2;
+        return new MemoryAccount(
+                () -> tasks.stream()
+                        .mapToLong(task -> task.tables.memoryBytes())
+                        .sum(),
+                used -> rowBytes);
     }
 
     /** Builds the tasks of a topology. They continue from the offsets and stores of the previous tasks, if any. */
@@ -120,7 +137,7 @@ final class DrivenApplication {
             previous.forEach(task::continueFrom);
             tasks.add(task);
         }
-        tasks.forEach(DrivenTask::open);
+        tasks.forEach(task -> task.open(memory));
     }
 
     private TaskBlueprint blueprint(InternalTopics topics) {
@@ -242,7 +259,7 @@ final class DrivenApplication {
 
     void crash() {
         close();
-        tasks.forEach(DrivenTask::open);
+        tasks.forEach(task -> task.open(memory));
         run();
     }
 

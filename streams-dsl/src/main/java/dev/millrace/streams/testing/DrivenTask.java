@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.memory.MemoryInput;
 import dev.millrace.streams.memory.TopicLog;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.OperatorChain;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
@@ -58,14 +61,19 @@ final class DrivenTask {
         }
     }
 
-    /** Builds the task at its committed state. */
+    /** Builds the task at its committed state, without a limit on its memory. */
     void open() {
+        open(MemoryAccount.unlimited());
+    }
+
+    void open(MemoryAccount memory) {
         var committed = new HashMap<TopicPartition, @Nullable OffsetAndMetadata>();
         inputs.forEach((partition, input) -> {
             input.rewind(input.committed());
             committed.put(partition, input.committed());
         });
-        var setup = new TaskSetup(id, committed, collector, blueprint.counters(), tables);
+        var setup = new TaskSetup(
+                id, committed, collector, blueprint.counters(), tables, WatermarkPlan.NONE, LocalExchange.NONE, memory);
         var built = new OperatorChain(blueprint.topics().plan().subTopology(id.subTopology()), setup, blueprint);
         chain = built;
         task = new StreamTask(setup, built);

@@ -25,6 +25,12 @@ final class StoredTables implements Tables {
 
     private record Table(boolean logged, MemoryStorage storage, TableOwner owner, ByteTable rows) {
 
+        /** As in an application, a table that has spilled or whose layout has changed is restored from its changelog. */
+        boolean canContinueAs(TableOwner next) {
+            Checkpoint checkpoint = storage.checkpoint();
+            return owner.layout().equals(next.layout()) && (checkpoint == null || !checkpoint.isSpill());
+        }
+
         /** Continues from the checkpoint, if there is one. Returns the offset to restore from. */
         int resume() {
             Checkpoint checkpoint = storage.checkpoint();
@@ -45,10 +51,8 @@ final class StoredTables implements Tables {
     public ByteTable open(@Nullable String changelog, TableOwner owner) {
         String name = changelog != null ? changelog : owner.name();
         Table earlier = tables.get(name);
-        // As in an application, a table whose layout has changed is restored from its changelog.
-        MemoryStorage storage = earlier != null && earlier.owner().layout().equals(owner.layout())
-                ? earlier.storage()
-                : new MemoryStorage();
+        MemoryStorage storage =
+                earlier != null && earlier.canContinueAs(owner) ? earlier.storage() : new MemoryStorage();
         var rows = new ByteTable(storage, owner);
         tables.put(name, new Table(changelog != null, storage, owner, rows));
         return rows;
@@ -82,6 +86,12 @@ final class StoredTables implements Tables {
                                 Uuid.ZERO_UUID, table.logged() ? changelog(name).size() : 0, nowMs, true);
             }
         });
+    }
+
+    long memoryBytes() {
+        return tables.values().stream()
+                .mapToLong(table -> table.rows().memoryBytes())
+                .sum();
     }
 
     private List<ConsumerRecord<byte[], byte[]>> changelog(String topic) {

@@ -10,6 +10,7 @@ import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
@@ -77,7 +78,8 @@ class LocalExchangeTest {
                         blueprint.counters(),
                         Tables.IN_MEMORY,
                         WatermarkPlan.NONE,
-                        exchange);
+                        exchange,
+                        MemoryAccount.unlimited());
                 tasks.add(new StreamTask(setup, sub, blueprint));
             }
         }
@@ -126,7 +128,7 @@ class LocalExchangeTest {
                 return 0;
             }
         };
-        new TaskTurns(clock, exchange).process(tasks, 1, lag);
+        new TaskTurns(clock, exchange, MemoryAccount.unlimited()).process(tasks, 1, lag);
     }
 
     private void countWords() {

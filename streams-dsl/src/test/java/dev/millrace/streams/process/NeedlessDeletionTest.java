@@ -6,6 +6,7 @@ import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
@@ -109,7 +110,8 @@ class NeedlessDeletionTest {
                 blueprint.counters(),
                 Tables.IN_MEMORY,
                 WatermarkPlan.NONE,
-                new LocalExchange(LocalRoute.of(topics, false)));
+                new LocalExchange(LocalRoute.of(topics, false)),
+                MemoryAccount.unlimited());
         var chain = new OperatorChain(last, setup, blueprint);
         task = new StreamTask(setup, chain);
         chain.start();

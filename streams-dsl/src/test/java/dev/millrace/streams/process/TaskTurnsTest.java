@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
@@ -40,7 +41,7 @@ class TaskTurnsTest {
     }
 
     private final HandMovedClock clock = new HandMovedClock();
-    private final TaskTurns turns = new TaskTurns(clock, LocalExchange.NONE);
+    private final TaskTurns turns = new TaskTurns(clock, LocalExchange.NONE, MemoryAccount.unlimited());
     private final List<String> processed = new ArrayList<>();
     private final TopologyPlan plan = plan();
 

@@ -136,11 +136,12 @@ class AtLeastOnceTest {
         String megabyte = "x".repeat(1 << 20);
 
         task.process("a", megabyte, 0);
-        assertThat(task.orderedCommit().isUrgent()).isFalse();
+        assertThat(task.orderedCommit().isUrgent(Long.MAX_VALUE)).isFalse();
+        assertThat(task.orderedCommit().isUrgent(4 << 20)).isTrue();
         for (int count = 0; count < 16; count++) {
             task.process("a", megabyte, 0);
         }
-        assertThat(task.orderedCommit().isUrgent()).isTrue();
+        assertThat(task.orderedCommit().isUrgent(Long.MAX_VALUE)).isTrue();
         task.tryCommit();
         assertThat(task.orderedCommit().hasChanges()).isFalse();
     }

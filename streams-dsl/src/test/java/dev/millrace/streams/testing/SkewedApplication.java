@@ -3,6 +3,7 @@ package dev.millrace.streams.testing;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.memory.TopicLog;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
@@ -162,7 +163,8 @@ final class SkewedApplication {
                     counters,
                     tables,
                     plan,
-                    LocalExchange.NONE);
+                    LocalExchange.NONE,
+                    MemoryAccount.unlimited());
             chain = new OperatorChain(sub, setup, blueprint);
             running = new StreamTask(setup, chain);
             tables.restore(chain.changelogs());

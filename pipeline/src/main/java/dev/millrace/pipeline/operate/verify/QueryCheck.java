@@ -150,7 +150,6 @@ final class QueryCheck {
         String folder = "verify-" + UUID.randomUUID();
         var directory = new StateDirectory(state.directory().resolve(folder), memory);
         List<AutoCloseable> opened = new ArrayList<>(List.of(state.use(folder, "")));
-        memory.addThreads(1);
         try {
             URLClassLoader classes =
                     JobClassLoader.of(code.isEmpty() ? List.of() : worker.code().resolve(code));
@@ -163,14 +162,20 @@ final class QueryCheck {
                 opened.add(storage);
                 return storage;
             };
-            var tasks = new QueryTasks(topology.plan(), inputs, FailureResponse.CONTINUE, storages, output);
+            var tasks = new QueryTasks(
+                    topology.plan(),
+                    inputs,
+                    FailureResponse.CONTINUE,
+                    storages,
+                    used -> memory.allowance(directory, used),
+                    output);
             long[] rows = {0};
             for (Table table : new QueryPlan(views, null, 1).tables()) {
                 topics.pulse().step("computing " + job.connector() + " from " + table.topic());
                 topics.read(new QueryTable(table, format), record -> {
                     tasks.process(new TopicPartition(record.topic(), record.partition()), List.of(record));
                     if (++rows[0] % ROWS_PER_MEMORY_CHECK == 0) {
-                        tasks.limitMemory(memory.rowBytesPerThread());
+                        tasks.limitMemory();
                     }
                 });
             }
@@ -179,7 +184,7 @@ final class QueryCheck {
                 findings.note("its result leaves out " + Plural.of(tasks.badRows(), "bad row"));
             }
         } finally {
-            memory.addThreads(-1);
+            memory.allowance(directory, 0);
             opened.forEach(each -> Utils.closeQuietly(each, "a store of " + folder));
             state.drop(folder);
         }

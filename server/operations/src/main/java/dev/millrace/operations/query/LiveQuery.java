@@ -101,6 +101,7 @@ public final class LiveQuery {
                 reader.partitions(),
                 FailureResponse.FAIL,
                 this::newStorage,
+                used -> options.bytesMax() / 2,
                 (topic, partition, key, value, time, headers) -> {
                     if (topic.equals(RESULT_TOPIC)) {
                         rows.accept(key, value);
@@ -162,7 +163,7 @@ public final class LiveQuery {
     private State compute(QueryTasks running) {
         boolean complete = reader.read(running::process);
         running.flush(complete);
-        running.limitMemory(options.bytesMax() / 2);
+        running.limitMemory();
         long stateBytes =
                 storages.stream().mapToLong(each -> each.packedRows().length).sum();
         if (stateBytes + result.heapBytes() > options.bytesMax()) {

@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.rows.contract.batch.ColumnVector;
 import dev.millrace.rows.contract.batch.VectorType;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.AggregateCall;
 import dev.millrace.streams.plan.AggregateCall.Kind;
 import dev.millrace.streams.record.BatchColumn;
@@ -83,6 +84,13 @@ final class BatchAggregator {
     }
 
     /** Returns false, and counts no row, if the table can't hold the batch. */
+    boolean add(RelationBatch batch, MemoryAccount memory) {
+        long bytesBefore = heldBytes();
+        boolean isAdded = add(batch);
+        memory.onGrowth(heldBytes() - bytesBefore);
+        return isAdded;
+    }
+
     boolean add(RelationBatch batch) {
         if (batch.size() == 0) {
             return true;

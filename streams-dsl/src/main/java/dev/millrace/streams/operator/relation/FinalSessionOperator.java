@@ -48,6 +48,7 @@ final class FinalSessionOperator extends StatefulOperator {
         if (!dropsAsLate(row, time.toEpochMilli() + 1, timestampMs)) {
             RowBag group = group(row, step.groups());
             group.add(Member.of(SortKeys.of(time), row), weight);
+            hold(withoutTimer.containsKey(group) ? 0 : HeapSizes.MAP_ENTRY + HeapSizes.of(row));
             withoutTimer.merge(group, row, this::later);
         }
     }
@@ -72,6 +73,7 @@ final class FinalSessionOperator extends StatefulOperator {
     boolean sendPending(BooleanSupplier timeIsUp) {
         withoutTimer.values().forEach(this::setTimer);
         withoutTimer.clear();
+        releaseHeld();
         return true;
     }
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The state of one group, or of a part of it. It is stored as a row: the number of its rows, a count and a value for each call, and the grouped columns. */
 final class Group extends StoreEntry {
 
+    /** About the heap of a count, and of a sum with its boxed result. */
+    private static final int CALL_BYTES = 56;
+
     long rows;
     final long[] counts;
 
@@ -98,6 +101,11 @@ final class Group extends StoreEntry {
     Object settled(int call) {
         Object value = values[call];
         return value == null ? null : Sums.settled(value);
+    }
+
+    @Override
+    int objectBytes() {
+        return CALL_BYTES * counts.length;
     }
 
     @Override

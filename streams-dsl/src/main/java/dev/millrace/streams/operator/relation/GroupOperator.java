@@ -82,12 +82,12 @@ final class GroupOperator extends StatefulOperator {
 
     @Override
     public boolean processBatch(RelationBatch batch) {
-        return step.takesBatches() && batches.add(batch);
+        return step.takesBatches() && batches.add(batch, memory);
     }
 
     @Override
     public long heldBytes() {
-        return batches.heldBytes();
+        return super.heldBytes() + batches.heldBytes();
     }
 
     private void mergeBatched(Group part) {
@@ -152,11 +152,16 @@ final class GroupOperator extends StatefulOperator {
             group.timestampMs = 0;
             group.sent = result(group, deadlineMs);
             pending.add(group);
+            hold(pendingBytes(group));
         }
         if (group.columns == null) {
             group.columns = Rows.select(row, columns);
         }
         return group;
+    }
+
+    private static long pendingBytes(Group group) {
+        return Long.BYTES + HeapSizes.of(group.sent);
     }
 
     private RowBag bag(Group group, int call, long deadlineMs) {
@@ -247,6 +252,7 @@ final class GroupOperator extends StatefulOperator {
         for (boolean goOn = true; goOn && !pending.isEmpty(); goOn = !timeIsUp.getAsBoolean()) {
             Group group = pending.remove();
             replace(group.sent, result(group, RowStore.NO_DEADLINE), group.timestampMs);
+            hold(-pendingBytes(group));
             group.sent = null;
             group.pending = false;
         }

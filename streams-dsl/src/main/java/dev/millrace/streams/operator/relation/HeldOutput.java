@@ -25,8 +25,6 @@ public final class HeldOutput extends Operator {
         void write(byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers headers);
     }
 
-    private static final long PENDING_BYTES_MAX = 16 << 20;
-
     /** The heap that a pending record takes besides its bytes. */
     private static final int RECORD_BYTES = 250;
 
@@ -45,7 +43,7 @@ public final class HeldOutput extends Operator {
         super(setup);
         this.topic = topic;
         this.isExactlyOnce = isExactlyOnce;
-        this.store = setup.openStore(spec, RowStore::new);
+        this.store = setup.openStore(spec, opened -> new RowStore(opened, context.memory()));
         this.stored = new StoredChanges(store, "", context);
     }
 
@@ -72,12 +70,31 @@ public final class HeldOutput extends Operator {
         }
         pending.put(
                 new ByteKey(StoredRows.toBytes(keyRow)), new ResultChange(keyRow, null, row.toArray(), timestampMs));
-        pendingBytes += RECORD_BYTES + 2L * key.length;
+        long bytes = RECORD_BYTES + 2L * key.length;
         for (Object part : row) {
-            pendingBytes += part instanceof byte[] bytes ? bytes.length : 0;
+            bytes += part instanceof byte[] array ? array.length : 0;
         }
-        if (pendingBytes >= PENDING_BYTES_MAX) {
+        pendingBytes += bytes;
+        context.memory().onGrowth(bytes);
+        context.memory().relieve(null);
+    }
+
+    @Override
+    public long heldBytes() {
+        return pendingBytes;
+    }
+
+    @Override
+    public long spillableBytes(boolean maySend) {
+        return Math.max(pendingBytes, store.spillableBytes(true));
+    }
+
+    @Override
+    public void spill(boolean maySend) {
+        if (pendingBytes > store.spillableBytes(true)) {
             storePending();
+        } else {
+            store.spill(true, context.wallClockMs());
         }
     }
 
@@ -100,6 +117,7 @@ public final class HeldOutput extends Operator {
         } else if (!holds()) {
             pending.values().forEach(this::send);
             pending.clear();
+            pendingBytes = 0;
         }
         return true;
     }

@@ -61,7 +61,9 @@ final class OverOperator extends StatefulOperator {
         this.timestampMs = timestampMs;
         commitsSinceChange = 0;
         byte[] key = store.key(RowStore.NO_DEADLINE, TREES, row, step.groups());
-        changed.put(new ByteKey(key), key);
+        if (changed.put(new ByteKey(key), key) == null) {
+            hold(HeapSizes.MAP_ENTRY + key.length);
+        }
         var tree = new RowTree(store, key);
         byte[] order = step.order().apply(row);
         for (long left = Math.abs(weight); left > 0; left--) {
@@ -71,7 +73,7 @@ final class OverOperator extends StatefulOperator {
             } else {
                 remove(tree, order, row);
             }
-            tree.relieve(context.wallClockMs());
+            tree.relieve();
         }
     }
 
@@ -95,6 +97,11 @@ final class OverOperator extends StatefulOperator {
         }
     }
 
+    @Override
+    boolean keepsEntries() {
+        return false;
+    }
+
     private boolean hasInputPaused() {
         return commitsSinceChange > 1;
     }
@@ -116,6 +123,7 @@ final class OverOperator extends StatefulOperator {
             sweep.finish();
         }
         changed.clear();
+        releaseHeld();
         deferred.set(store.bag(backlogKey).size());
         return true;
     }
@@ -201,7 +209,7 @@ final class OverOperator extends StatefulOperator {
                 replace(resultOf(row, sent), resultOf(row, state), timestampMs);
             }
             credit -= hasChanged ? COST_OF_SENDING : 1;
-            tree.relieve(context.wallClockMs());
+            tree.relieve();
             return hasChanged;
         }
 

@@ -22,7 +22,6 @@ final class PartialGroupOperator extends RelationOperator {
 
     // An estimate of a group's heap.
     private static final int GROUP_BYTES = 200;
-    private static final int CALL_BYTES = 32;
     private static final int HEAP_PER_KEY_BYTE = 3;
 
     private final int[] columns;
@@ -30,9 +29,8 @@ final class PartialGroupOperator extends RelationOperator {
     private final boolean retracts;
     private final boolean takesBatches;
     private final BinaryOutput keys = new BinaryOutput();
-    private final Map<ByteKey, Group> groups = new LinkedHashMap<>();
+    private Map<ByteKey, Group> groups = new LinkedHashMap<>();
     private final BatchAggregator batches;
-    private long heldBytes;
 
     PartialGroupOperator(OperatorSetup setup, RelationStep.PartialAggregate step) {
         super(setup);
@@ -51,7 +49,7 @@ final class PartialGroupOperator extends RelationOperator {
             group = new Group(calls.length);
             group.columns = Rows.select(row, columns);
             groups.put(key, group);
-            heldBytes += GROUP_BYTES + (long) CALL_BYTES * calls.length + (long) HEAP_PER_KEY_BYTE * key.bytes().length;
+            hold(GROUP_BYTES + group.objectBytes() + (long) HEAP_PER_KEY_BYTE * key.bytes().length);
         }
         group.rows += weight;
         group.timestampMs = timestampMs;
@@ -79,12 +77,12 @@ final class PartialGroupOperator extends RelationOperator {
 
     @Override
     public long heldBytes() {
-        return heldBytes + batches.heldBytes();
+        return super.heldBytes() + batches.heldBytes();
     }
 
     @Override
     public boolean processBatch(RelationBatch batch) {
-        return takesBatches && batches.add(batch);
+        return takesBatches && batches.add(batch, memory);
     }
 
     private void mergeBatched(Group part) {
@@ -99,6 +97,11 @@ final class PartialGroupOperator extends RelationOperator {
 
     @Override
     public boolean flush(BooleanSupplier timeIsUp) {
+        return sendPending(timeIsUp);
+    }
+
+    @Override
+    boolean sendPending(BooleanSupplier timeIsUp) {
         if (!batches.drain(this::mergeBatched, timeIsUp)) {
             return false;
         }
@@ -108,7 +111,10 @@ final class PartialGroupOperator extends RelationOperator {
             unsent.remove();
             send(group.toRow(), 1, group.timestampMs);
         }
-        heldBytes = groups.isEmpty() ? 0 : heldBytes;
+        if (groups.isEmpty()) {
+            groups = new LinkedHashMap<>(); // An emptied map keeps its array.
+            releaseHeld();
+        }
         return groups.isEmpty();
     }
 }

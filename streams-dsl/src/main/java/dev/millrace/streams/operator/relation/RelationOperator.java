@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
@@ -9,6 +10,7 @@ import dev.millrace.streams.record.UnfitValueException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -18,8 +20,15 @@ import org.jspecify.annotations.Nullable;
 /** Receives and sends the changes of relations. */
 abstract class RelationOperator extends Operator {
 
+    final MemoryAccount memory;
+    private long heldBytes;
+
+    /** The number of calls of {@link #emit} that have yet to return. */
+    private int emitting;
+
     RelationOperator(OperatorSetup setup) {
         super(setup);
+        this.memory = context.memory();
     }
 
     abstract void onChange(@Nullable Object[] row, long weight, long timestampMs);
@@ -27,6 +36,7 @@ abstract class RelationOperator extends Operator {
     @Override
     public final void process(Object key, Object value, long timestampMs) {
         try {
+            memory.relieve(this);
             onChange((Object[]) value, (Long) key, timestampMs);
         } catch (RecordFailedException | DeliveryException e) {
             throw e;
@@ -37,7 +47,54 @@ abstract class RelationOperator extends Operator {
     }
 
     final void send(@Nullable Object[] row, long weight, long timestampMs) {
-        forward(weight, row, timestampMs);
+        emit(weight, row, timestampMs);
+    }
+
+    final void emit(@Nullable Object key, @Nullable Object value, long timestampMs) {
+        emitting++;
+        forward(key, value, timestampMs);
+        emitting--;
+    }
+
+    /** Returns whether an operator downstream is at work for this one, which is therefore in the middle of a change or a flush. */
+    final boolean isEmitting() {
+        return emitting > 0;
+    }
+
+    /** Counts memory that the operator takes for pending results. A negative number frees it. */
+    final void hold(long bytes) {
+        heldBytes += bytes;
+        memory.onGrowth(Math.max(0, bytes));
+    }
+
+    final void releaseHeld() {
+        heldBytes = 0;
+    }
+
+    @Override
+    public long heldBytes() {
+        return heldBytes;
+    }
+
+    /** Sends the results that the operator has combined since the last call. Returns false if the time was up before. */
+    boolean sendPending(BooleanSupplier timeIsUp) {
+        return true;
+    }
+
+    @Override
+    public long spillableBytes(boolean maySend) {
+        return maySend ? heldBytes() : 0;
+    }
+
+    /** Sends the pending results as a flush does: they are not those of the current record. */
+    @Override
+    public void spill(boolean maySend) {
+        if (maySend && heldBytes() > 0) {
+            Origin origin = context.origin();
+            context.setOrigin(Origin.NONE);
+            sendPending(() -> false);
+            context.setOrigin(origin);
+        }
     }
 
     /** Sends the change of one row, if it is one. Null is no row. */

@@ -28,13 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultOperator extends RelationOperator {
 
+    /** More changes are stored or written even if they fit the memory, since the collector would copy them again and again. */
     private static final int PENDING_MAX = 50_000;
 
     /** A result of endless input counts as empty after this time. Most have a row by then, and their readers meet no description. */
     private static final long EMPTY_AFTER_MS = 10_000;
 
     private final RelationStep.Result step;
-    private final Map<ByteKey, ResultChange> pending = new LinkedHashMap<>();
+    private Map<ByteKey, ResultChange> pending = new LinkedHashMap<>();
     private final long startMs;
 
     /** Is 0 while this task owes the topic its first record. */
@@ -45,6 +46,9 @@ final class ResultOperator extends RelationOperator {
 
     /** Null for a result that holds no changes beyond a commit. */
     private final @Nullable StoredChanges stored;
+
+    /** Whether other operators have used up the time of the present commit, so that the stored changes wait for the next one. */
+    private boolean waitsForCommit;
 
     private boolean hadPosition;
     private boolean hasInputEnded;
@@ -83,17 +87,37 @@ final class ResultOperator extends RelationOperator {
             }
             return;
         }
+        byte[] id = StoredRows.toBytes(key);
+        int keysBefore = pending.size();
         pending.merge(
-                new ByteKey(StoredRows.toBytes(key)),
+                new ByteKey(id),
                 new ResultChange(key, weight < 0 ? value : null, weight < 0 ? null : value, timestampMs),
                 ResultChange::followedBy);
-        if (pending.size() >= PENDING_MAX) {
-            if (stored != null && (context.stepping() != Stepping.NONE || hasStored())) {
-                storePending(stored);
-            } else {
-                writePending();
-            }
+        if (pending.size() > keysBefore) {
+            // A removal is mostly the first half of an update.
+            hold(HeapSizes.MAP_ENTRY + 2L * id.length + (weight < 0 ? 2 : 1) * HeapSizes.of(value));
         }
+        if (pending.size() >= PENDING_MAX) {
+            spill(true);
+        }
+    }
+
+    @Override
+    public long spillableBytes(boolean maySend) {
+        return !isEmitting() && (maySend || storesChanges()) ? heldBytes() : 0;
+    }
+
+    @Override
+    public void spill(boolean maySend) {
+        if (storesChanges()) {
+            storePending(requireNonNull(stored));
+        } else {
+            writePending();
+        }
+    }
+
+    private boolean storesChanges() {
+        return stored != null && (context.stepping() != Stepping.NONE || hasStored());
     }
 
     @Override
@@ -111,7 +135,11 @@ final class ResultOperator extends RelationOperator {
             writePending();
         } else if (!isUnderWay) {
             storePending(stored);
-            stored.sendSome(this::writeChange);
+            waitsForCommit |= context.stepping() != Stepping.NONE && timeIsUp.getAsBoolean();
+            if (!waitsForCommit) {
+                memory.relieve(null);
+                stored.sendSome(this::writeChange);
+            }
         }
         commit = null;
         if (owesDescription() && hadPosition && pending.isEmpty() && !hasStored()) {
@@ -123,6 +151,7 @@ final class ResultOperator extends RelationOperator {
 
     @Override
     public void beforeCommit() {
+        waitsForCommit = false;
         if (stored != null) {
             storePending(stored);
         }
@@ -153,7 +182,14 @@ final class ResultOperator extends RelationOperator {
     private void storePending(StoredChanges changes) {
         if (!pending.isEmpty()) {
             changes.add(pending);
-            pending.clear();
+            forgetPending();
+        }
+    }
+
+    private void forgetPending() {
+        if (!pending.isEmpty()) {
+            pending = new LinkedHashMap<>(); // An emptied map keeps its array.
+            releaseHeld();
         }
     }
 
@@ -169,7 +205,7 @@ final class ResultOperator extends RelationOperator {
                 writeChange(change);
             }
         }
-        pending.clear();
+        forgetPending();
     }
 
     private void writeChange(ResultChange change) {
@@ -202,6 +238,6 @@ final class ResultOperator extends RelationOperator {
     private void write(@Nullable Object key, @Nullable Object value, long timestampMs) {
         begun.set(1);
         long nowMs = context.wallClockMs();
-        forward(key, value, timestampMs <= 0 ? nowMs : Math.min(timestampMs, nowMs));
+        emit(key, value, timestampMs <= 0 ? nowMs : Math.min(timestampMs, nowMs));
     }
 }

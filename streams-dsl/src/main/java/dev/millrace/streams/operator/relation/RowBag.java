@@ -26,6 +26,10 @@ final class RowBag extends StoreEntry {
     private static final int INLINE_ROWS_MAX = 8;
     private static final int INLINE_BYTES_MAX = 1024;
     private static final int HIGHER_LIMITS = 4;
+
+    /** About the heap of a member and its row, without the values. */
+    private static final int MEMBER_BYTES = 160;
+
     private static final Member[] NONE = {};
 
     private final RowStore store;
@@ -194,6 +198,11 @@ final class RowBag extends StoreEntry {
         List<Member> found = new ArrayList<>(1);
         scan(order, true, member -> !found.add(member));
         return found.isEmpty() ? null : found.get(0);
+    }
+
+    @Override
+    int objectBytes() {
+        return MEMBER_BYTES * inline.length;
     }
 
     @Override

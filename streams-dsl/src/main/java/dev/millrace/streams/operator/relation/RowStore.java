@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.record.stored.OrderedNumbers;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +41,6 @@ final class RowStore implements RestorableStore, TableOwner {
     private static final int ENTRY_BYTES = 240;
 
     private static final int HEAP_PER_BYTE = 3;
-    private static final long CACHED_BYTES_MAX = 64 << 20;
-
-    /** More than this between two flushes goes to the disk. No commit can split the results of one record, which may have millions of partners. */
-    private static final long PUT_BYTES_MAX = 64 << 20;
 
     /** So few entries rarely outlive a collection of the young generation. */
     private static final int NEW_ENTRIES_MAX = 1024;
@@ -50,13 +48,16 @@ final class RowStore implements RestorableStore, TableOwner {
     record Due(long deadlineMs, long part, byte[] key, byte[] value) {}
 
     private final StoreSetup setup;
+    private final MemoryAccount memory;
     private final ByteTable table;
     private final BinaryOutput keys = new BinaryOutput();
-    private final List<StoreEntry> unwritten = new ArrayList<>();
-    private final List<StoreEntry> unlogged = new ArrayList<>();
+    private final ArrayList<StoreEntry> unwritten = new ArrayList<>();
+    private final ArrayList<StoreEntry> unlogged = new ArrayList<>();
     private Map<ByteKey, StoreEntry> cache = new HashMap<>();
     private long cachedBytes;
-    private long putBytes;
+
+    /** The part of {@link #cachedBytes} that belongs to entries which don't {@linkplain StoreEntry#recurs recur}. */
+    private long singleUseBytes;
 
     /** The number of entries at the start of each list that {@link #logNewKeys} has left to the flush. */
     private int keptUnwritten;
@@ -67,8 +68,9 @@ final class RowStore implements RestorableStore, TableOwner {
     /** No entry has an earlier deadline. */
     private long firstDeadlineMs = Long.MIN_VALUE;
 
-    RowStore(StoreSetup setup) {
+    RowStore(StoreSetup setup, MemoryAccount memory) {
         this.setup = setup;
+        this.memory = memory;
         this.table = setup.tables().open(setup.topic(), this);
     }
 
@@ -120,9 +122,15 @@ final class RowStore implements RestorableStore, TableOwner {
 
     /** Counts the memory of an entry whose value has about this many bytes. */
     void resize(StoreEntry entry, int valueBytes) {
-        int heapBytes = ENTRY_BYTES + HEAP_PER_BYTE * (entry.key.length + valueBytes);
-        cachedBytes += heapBytes - entry.heapBytes;
+        setHeapBytes(entry, ENTRY_BYTES + HEAP_PER_BYTE * (entry.key.length + valueBytes) + entry.objectBytes());
+    }
+
+    private void setHeapBytes(StoreEntry entry, int heapBytes) {
+        int growth = heapBytes - entry.heapBytes;
         entry.heapBytes = heapBytes;
+        cachedBytes += growth;
+        singleUseBytes += entry.recurs() ? 0 : growth;
+        memory.onGrowth(Math.max(0, growth));
     }
 
     void set(StoreEntry.Plain entry, @Nullable Object @Nullable [] row) {
@@ -147,11 +155,7 @@ final class RowStore implements RestorableStore, TableOwner {
     void put(byte[] key, byte @Nullable [] value, long nowMs) {
         table.put(key, value);
         setup.changelog().append(key, value, nowMs);
-        putBytes += value == null ? 0 : value.length;
-        if (putBytes > PUT_BYTES_MAX) {
-            putBytes = 0;
-            table.spill();
-        }
+        memory.onGrowth(key.length + (value == null ? 0 : value.length));
     }
 
     Cursor scan(KeyRange range, boolean forward) {
@@ -220,7 +224,7 @@ final class RowStore implements RestorableStore, TableOwner {
         entry.unlogged = false;
         if (!entry.inChangelog || !entry.recurs()) {
             cache.remove(new ByteKey(entry.key));
-            cachedBytes -= entry.heapBytes;
+            setHeapBytes(entry, 0);
         }
     }
 
@@ -233,20 +237,26 @@ final class RowStore implements RestorableStore, TableOwner {
      * waits for the flush like any other.
      */
     void logNewKeys(long nowMs) {
-        keptUnwritten = takeNewKeys(unwritten, keptUnwritten, this::write);
-        keptUnlogged = takeNewKeys(unlogged, keptUnlogged, entry -> log(entry, nowMs));
+        logEarly(entry -> !entry.inChangelog && !entry.recurs(), nowMs);
+    }
+
+    /** Flushes those changed entries that a condition selects, of all that the last call has not passed over. */
+    private void logEarly(Predicate<StoreEntry> isLogged, long nowMs) {
+        keptUnwritten = take(unwritten, keptUnwritten, isLogged, this::write);
+        keptUnlogged = take(unlogged, keptUnlogged, isLogged, entry -> log(entry, nowMs));
         hasLoggedEarly = true;
     }
 
-    /** Removes the new keys that don't recur from a list, beginning at an index. Returns the list's new size. */
-    private static int takeNewKeys(List<StoreEntry> entries, int from, Consumer<StoreEntry> taker) {
+    /** Removes entries from a list, beginning at an index. Returns the list's new size. */
+    private static int take(
+            List<StoreEntry> entries, int from, Predicate<StoreEntry> isTaken, Consumer<StoreEntry> taker) {
         int kept = from;
         for (int at = from; at < entries.size(); at++) {
             StoreEntry entry = entries.get(at);
-            if (entry.inChangelog || entry.recurs()) {
-                entries.set(kept++, entry);
-            } else {
+            if (isTaken.test(entry)) {
                 taker.accept(entry);
+            } else {
+                entries.set(kept++, entry);
             }
         }
         entries.subList(kept, entries.size()).clear();
@@ -259,26 +269,46 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     void flush(long nowMs) {
-        putBytes = 0;
         write();
         unlogged.forEach(entry -> log(entry, nowMs));
         unlogged.clear();
         keptUnlogged = 0;
         hasLoggedEarly = false;
-        if (cachedBytes > CACHED_BYTES_MAX) {
+    }
+
+    /** Returns the memory that {@link #spill} would free. */
+    long spillableBytes(boolean allEntries) {
+        return Math.max(tableBytes(), allEntries ? cachedBytes : singleUseBytes);
+    }
+
+    /**
+     * Moves the table's changes to the disk, or the cached entries to the table, whichever take more memory.
+     *
+     * @param allEntries whether no operator keeps an entry; the call then counts as a flush. Otherwise the entries that recur stay
+     */
+    void spill(boolean allEntries, long nowMs) {
+        if (tableBytes() > (allEntries ? cachedBytes : singleUseBytes)) {
+            table.spill();
+        } else if (allEntries) {
+            flush(nowMs);
             evict();
+        } else {
+            keptUnwritten = 0;
+            keptUnlogged = 0;
+            logEarly(entry -> !entry.recurs(), nowMs);
+            cache.values().removeIf(entry -> !entry.recurs());
+            cachedBytes -= singleUseBytes;
+            singleUseBytes = 0;
         }
     }
 
-    /** Moves all entries to the disk if they take far too much memory, and returns whether it did. It counts as a flush. */
-    boolean spillIfFull(long nowMs) {
-        if (cachedBytes <= CACHED_BYTES_MAX + CACHED_BYTES_MAX / 2) {
-            return false;
-        }
-        flush(nowMs);
-        evict();
-        table.spill();
-        return true;
+    private long tableBytes() {
+        return table.memoryBytes() - cachedBytes;
+    }
+
+    /** Frees the thread's memory during long work, if necessary. Returns whether the entries of this store may have left the cache. */
+    boolean relieve() {
+        return memory.relieve(null);
     }
 
     @Override
@@ -309,6 +339,9 @@ final class RowStore implements RestorableStore, TableOwner {
     @Override
     public void evict() {
         cache = new HashMap<>();
+        unwritten.trimToSize();
+        unlogged.trimToSize();
         cachedBytes = 0;
+        singleUseBytes = 0;
     }
 }

@@ -42,9 +42,9 @@ final class RowTree {
         return branch.page;
     }
 
-    /** Frees the store's memory during long work. The caller must hold no other entry of the store. */
-    void relieve(long nowMs) {
-        if (store.spillIfFull(nowMs)) {
+    /** Frees memory during long work. The caller must hold no other entry of the store. */
+    void relieve() {
+        if (store.relieve()) {
             root = store.entry(key, TreePage::new);
         }
     }

@@ -35,6 +35,7 @@ final class SessionOperator extends StatefulOperator {
         RowBag group = store.bag(store.key(RowStore.NO_DEADLINE, 0, row, step.groups()));
         changes.computeIfAbsent(group, first -> new ArrayList<>())
                 .add(new Change(Member.of(SortKeys.of(time), row), time, weight));
+        hold(HeapSizes.MAP_ENTRY + HeapSizes.of(row));
         lastMs = timestampMs;
         if (++pending > PENDING_MAX) {
             context.requestCommit();
@@ -54,6 +55,7 @@ final class SessionOperator extends StatefulOperator {
         changes.clear();
         pending = 0;
         difference.moveTo(this);
+        releaseHeld();
         return true;
     }
 

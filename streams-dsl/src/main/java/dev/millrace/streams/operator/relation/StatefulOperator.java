@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class StatefulOperator extends RelationOperator {
 
-    /** The changed groups that wait for a commit. */
+    /** More changed groups make a commit due even if they fit the memory, since their flush would make its transaction long. */
     static final int PENDING_MAX = 200_000;
 
     /** How far a local time can be behind UTC. */
@@ -46,7 +46,7 @@ abstract class StatefulOperator extends RelationOperator {
     StatefulOperator(OperatorSetup setup, RelationStep.Stateful step) {
         super(setup);
         StoreSpec spec = step.state().store();
-        this.store = setup.openStore(spec, RowStore::new);
+        this.store = setup.openStore(spec, opened -> new RowStore(opened, memory));
         this.expires = step.expires();
         this.behindClockMs = step.state().inLocalTime() ? WESTMOST_ZONE_MS : 0;
         this.holdsResults = expires && step.holdsResults();
@@ -81,9 +81,20 @@ abstract class StatefulOperator extends RelationOperator {
         return failingRows != null && failingRows.awaitsPosition() ? 1 : 0;
     }
 
-    /** Sends the results that the operator has combined since the last call. Returns false if the time was up before. */
-    boolean sendPending(BooleanSupplier timeIsUp) {
-        return true;
+    @Override
+    public final long spillableBytes(boolean maySend) {
+        return super.spillableBytes(maySend) + store.spillableBytes(!isEmitting() && (maySend || !keepsEntries()));
+    }
+
+    @Override
+    public final void spill(boolean maySend) {
+        super.spill(maySend);
+        store.spill(!isEmitting() && !keepsEntries(), context.wallClockMs());
+    }
+
+    /** Returns whether pending results refer to entries of the store, which must then stay in its cache. */
+    boolean keepsEntries() {
+        return heldBytes() > 0;
     }
 
     /** Keeps a load from filling the heap. The operator must hold no entry. Keys that expire wait, since many are gone by the commit. */

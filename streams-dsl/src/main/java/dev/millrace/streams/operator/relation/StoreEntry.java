@@ -26,6 +26,11 @@ abstract class StoreEntry {
         return false;
     }
 
+    /** Returns an estimate of the heap that the entry's own objects take, beyond a few times its stored form. */
+    int objectBytes() {
+        return 0;
+    }
+
     /** An entry that is one row. */
     static final class Plain extends StoreEntry {
 

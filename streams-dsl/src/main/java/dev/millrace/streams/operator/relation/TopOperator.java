@@ -39,8 +39,10 @@ final class TopOperator extends StatefulOperator {
             return;
         }
         RowBag group = store.bag(store.key(deadlineMs, 0, row, step.groups()));
-        Changed change =
-                changed.computeIfAbsent(group, first -> new Changed(rank(group, -1, timestampMs), timestampMs));
+        Changed change = changed.computeIfAbsent(group, first -> {
+            hold(HeapSizes.MAP_ENTRY);
+            return new Changed(rank(group, -1, timestampMs), timestampMs);
+        });
         byte[] order = ranking.order().apply(row);
         if (step.retracts()) {
             group.add(Member.of(order, row), weight);
@@ -71,6 +73,7 @@ final class TopOperator extends StatefulOperator {
         boolean apart = ranking.kind() == RowRanking.Kind.ROW_NUMBER;
         long last = apart ? Math.min(ranking.last(), number + member.copies - 1) : number;
         for (long each = Math.max(ranking.first(), number); each <= last; each++) {
+            hold(HeapSizes.MAP_ENTRY + member.id.length + HeapSizes.of(member.row()));
             difference.add(
                     ranking.numbered() ? Member.concat(member.id, SortKeys.of(each)) : member.id,
                     ranking.numbered() ? Rows.append(member.row(), each) : member.row(),
@@ -91,6 +94,7 @@ final class TopOperator extends StatefulOperator {
         changed.forEach((group, change) -> rank(group, 1, change.timestampMs));
         changed.clear();
         difference.moveTo(this);
+        releaseHeld();
         return true;
     }
 

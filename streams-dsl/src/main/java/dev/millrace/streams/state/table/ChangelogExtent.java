@@ -14,7 +14,7 @@ public record ChangelogExtent(Uuid topicId, long start, long end, long tombstone
     /** Returns the reason why the table has to be rebuilt, or null if it can continue from the checkpoint. */
     public @Nullable String conflictWith(Checkpoint checkpoint, String layout, long nowMs) {
         long firstNeeded = checkpoint.offset() + (transactional ? 1 : 0);
-        if (checkpoint.offset() < 0) {
+        if (checkpoint.isSpill()) {
             return "the store may have uncommitted changes";
         }
         if (!checkpoint.layout().equals(layout)) {

@@ -17,6 +17,11 @@ import org.apache.kafka.common.Uuid;
  */
 public record Checkpoint(String layout, Uuid topicId, long offset, long timeMs, byte[] attributes) {
 
+    /** Returns whether the rows may include uncommitted changes, so that no changelog continues them. */
+    public boolean isSpill() {
+        return offset < 0;
+    }
+
     public Checkpoint at(long otherOffset) {
         return new Checkpoint(layout, topicId, otherOffset, timeMs, attributes);
     }

@@ -117,7 +117,9 @@ class RandomQueriesTest {
     }
 
     private static void compare(QueryPlan plan, RandomTables tables, Random random) throws SQLException {
-        try (var query = new QueryDriver(plan, Map.of(), 1 + random.nextInt(2))) {
+        // With the least memory, operators spill in the middle of records and flushes.
+        Map<String, ?> config = random.nextBoolean() ? Map.of("state.memory.max.bytes", 65_536) : Map.of();
+        try (var query = new QueryDriver(plan, config, 1 + random.nextInt(2))) {
             Instant now = Instant.EPOCH;
             for (int commit = 0; commit < COMMITS; commit++) {
                 Instant later = commit == 0

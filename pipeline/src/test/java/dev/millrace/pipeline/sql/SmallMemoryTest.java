@@ -1,0 +1,194 @@
+package dev.millrace.pipeline.sql;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.plan.Catalog;
+import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.planner.CalcitePlanner;
+import dev.millrace.sql.topic.RowFormat;
+import dev.millrace.sql.translate.QueryPlans;
+import dev.millrace.sql.translate.QueryTopology;
+import dev.millrace.streams.disk.MemoryBudget;
+import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.process.FailureResponse;
+import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.MemoryStorage;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+
+/** Many views and many jobs share a small budget. The only store comes after its orders, so one record changes all rows of all views. */
+class SmallMemoryTest implements Catalog, RowFormat {
+
+    private static final int ORDERS = 1_000;
+    private static final long ROW_BYTES = 3 << 20;
+
+    private static final List<String> QUERIES = List.of(
+            "SELECT o.id, o.cents + s.fee + %d AS total FROM orders o JOIN stores s ON s.id = o.store",
+            "SELECT customer, sum(cents + fee + %d) AS total FROM orders o JOIN stores s ON s.id = o.store GROUP BY customer",
+            "SELECT customer, max(cents + fee + %d) AS most FROM orders o JOIN stores s ON s.id = o.store GROUP BY customer",
+            "SELECT o.id, sum(cents + fee + %d) OVER (PARTITION BY customer ORDER BY o.id) AS so_far FROM orders o JOIN stores s ON s.id = o.store",
+            "SELECT * FROM (SELECT customer, o.id, row_number() OVER (PARTITION BY customer ORDER BY cents + fee + %d DESC) AS place"
+                    + " FROM orders o JOIN stores s ON s.id = o.store) ranked WHERE place = 1");
+
+    private static final Serde<Object[]> ROWS = Serdes.serdeFrom(
+            (topic, row) -> row == null ? null : StoredRows.toBytes(row),
+            (topic, bytes) -> bytes == null ? null : StoredRows.read(bytes, 0));
+
+    private final Map<Job, Long> usedBytes = new HashMap<>();
+    private long peakBytes;
+
+    @Test
+    void two_hundred_views_in_one_job_stay_near_the_budget() {
+        assertFit(List.of(plan(0, 200)));
+    }
+
+    @Test
+    void fifty_jobs_stay_near_the_budget() {
+        assertFit(IntStream.range(0, 50).mapToObj(job -> plan(job, job + 1)).toList());
+    }
+
+    private void assertFit(List<QueryPlan> plans) {
+        List<Map<List<Object>, List<Object>>> expected = run(plans, Integer.MAX_VALUE);
+        assertThat(expected).allSatisfy(rows -> assertThat(rows.size()).isGreaterThanOrEqualTo(ORDERS / 2));
+        assertThat(peakBytes).as("the memory without a limit").isGreaterThan(10 * ROW_BYTES);
+
+        assertThat(run(plans, ROW_BYTES).equals(expected)).as("equal results").isTrue();
+        // Operators spill at a quarter above the budget, and are measured only now and then. An idle job makes room
+        // only at its next turn.
+        assertThat(peakBytes).isLessThan((plans.size() == 1 ? 4 : 5) * ROW_BYTES / 2);
+    }
+
+    private List<Map<List<Object>, List<Object>>> run(List<QueryPlan> plans, long rowBytes) {
+        usedBytes.clear();
+        peakBytes = 0;
+        var budget = new MemoryBudget(2 * rowBytes, Long.MAX_VALUE);
+        List<Job> jobs = plans.stream().map(plan -> new Job(plan, budget)).toList();
+        for (long order = 0; order < ORDERS; order++) {
+            for (Job job : jobs) {
+                job.put("orders", order, 1L, order / 2, 7 * order);
+            }
+        }
+        for (long fee : List.of(10L, 20L)) {
+            for (Job job : jobs) {
+                job.put("stores", 1L, fee);
+                job.tasks.flush(true);
+                jobs.forEach(each -> each.tasks.limitMemory());
+            }
+        }
+        return jobs.stream().map(job -> job.results).toList();
+    }
+
+    private QueryPlan plan(int firstView, int endView) {
+        String views = IntStream.range(firstView, endView)
+                .mapToObj(view -> "CREATE VIEW v" + view + " AS "
+                        + QUERIES.get(view % QUERIES.size()).formatted(view) + ";")
+                .collect(joining("\n"));
+        return QueryPlans.of(new CalcitePlanner().plan(views, "result", this), name -> name, null, 1);
+    }
+
+    private final class Job {
+        /** By view and key. */
+        final Map<List<Object>, List<Object>> results = new HashMap<>();
+
+        final QueryTasks tasks;
+
+        Job(QueryPlan plan, MemoryBudget budget) {
+            tasks = new QueryTasks(
+                    QueryTopology.of(plan, SmallMemoryTest.this).plan(),
+                    names().stream().map(table -> new TopicPartition(table, 0)).collect(toSet()),
+                    FailureResponse.FAIL,
+                    MemoryStorage::new,
+                    used -> {
+                        usedBytes.put(this, used);
+                        peakBytes = Math.max(
+                                peakBytes,
+                                usedBytes.values().stream()
+                                        .mapToLong(Long::longValue)
+                                        .sum());
+                        return budget.allowance(this, used);
+                    },
+                    (topic, partition, key, value, timestampMs, headers) -> onRecord(topic, key, value));
+        }
+
+        private void onRecord(String topic, byte[] key, byte[] value) {
+            if (!topic.endsWith("-changelog")) {
+                results.compute(
+                        List.of(topic, Arrays.asList(StoredRows.read(key, 0))),
+                        (same, before) -> value == null ? null : Arrays.asList(StoredRows.read(value, 0)));
+            }
+        }
+
+        void put(String table, Object... row) {
+            byte[] key = StoredRows.toBytes(new Object[] {row[0]});
+            var record = new ConsumerRecord<>(
+                    table,
+                    0,
+                    0,
+                    1,
+                    TimestampType.CREATE_TIME,
+                    0,
+                    0,
+                    key,
+                    StoredRows.toBytes(row),
+                    new RecordHeaders(),
+                    Optional.empty());
+            tasks.process(new TopicPartition(table, 0), List.of(record));
+        }
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of("orders", "stores");
+    }
+
+    @Override
+    public Table table(String name) {
+        List<Column> columns = (name.equals("orders")
+                        ? Stream.of("id", "store", "customer", "cents")
+                        : Stream.of("id", "fee"))
+                .map(column -> new Column(column, Functions.type("bigint")))
+                .toList();
+        return names().contains(name) ? new Table(name, name, columns, List.of("id"), true) : null;
+    }
+
+    @Override
+    public Serde<Object[]> inputKeys(Table table) {
+        return ROWS;
+    }
+
+    /** A plan reads only the columns that it needs. */
+    @Override
+    public Serde<Object[]> inputRows(Table table) {
+        int[] needed = table.columns().stream()
+                .mapToInt(table(table.name()).columns()::indexOf)
+                .toArray();
+        return Serdes.serdeFrom(ROWS.serializer(), (topic, bytes) -> Rows.select(StoredRows.read(bytes, 0), needed));
+    }
+
+    @Override
+    public Serde<Object[]> resultKeys(Table result) {
+        return ROWS;
+    }
+
+    @Override
+    public Serde<Object[]> resultRows(Table result) {
+        return ROWS;
+    }
+}
