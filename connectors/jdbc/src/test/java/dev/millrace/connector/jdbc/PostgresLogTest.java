@@ -480,6 +480,15 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void the_first_load_reads_a_small_table_before_a_large_one() {
+        sql(
+                "create table large (id int primary key, v text); insert into large select generate_series(2, 20000), 'x'; analyze large");
+        source.start();
+
+        assertThat(words(until("1=a"))).isEqualTo("READ 1=a");
+    }
+
+    @Test
     void a_reading_that_waits_for_a_writer_lets_another_go_first() {
         run();
         stop();

@@ -174,11 +174,12 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         flush();
         for (MirroredTable table : tables.all()) {
             if (table.state == State.UNLOADED) {
-                status.remaining.expect(
-                        table.topic(),
-                        relations.estimateRows(table.records.planner().relation()));
+                table.estimatedRows =
+                        relations.estimateRows(table.records.planner().relation());
+                status.remaining.expect(table.topic(), table.estimatedRows);
             }
         }
+        tables.sort();
         serverAheadMs = relations.session().now().toEpochMilli() - clock.millis();
         checkAtMs = clock.millis() + CHECK_MS;
         setMark();

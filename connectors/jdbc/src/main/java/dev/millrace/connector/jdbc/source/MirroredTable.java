@@ -94,6 +94,9 @@ final class MirroredTable {
 
     boolean hasBeenRead;
 
+    /** The database's estimate before a first load; 0 or less without one. */
+    long estimatedRows;
+
     /** The time of its next reading; {@link Long#MIN_VALUE} until it has joined their queue. */
     long dueAtMs = Long.MIN_VALUE;
 

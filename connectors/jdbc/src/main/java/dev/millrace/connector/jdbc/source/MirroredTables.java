@@ -14,6 +14,7 @@ import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ final class MirroredTables {
     static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
 
     static final String TOPICS = "topics";
+
+    /** Tables up to this size keep the order of their names. */
+    private static final long SMALL_ROWS = 10_000;
 
     private final SourceConfig config;
     private final Relations relations;
@@ -126,7 +130,8 @@ final class MirroredTables {
         definitions.onSearch(inheritance);
 
         log.select(inheritance.names());
-        tables = parentsFirst(describe(inheritance));
+        tables = describe(inheritance);
+        sort();
         inheritance.warnings(inheritance.tables(), tableTopics).forEach(this::warn);
         isFirst = false;
         return true;
@@ -195,10 +200,17 @@ final class MirroredTables {
         versions = null;
     }
 
-    private static Map<TableName, MirroredTable> parentsFirst(Map<TableName, MirroredTable> unordered) {
+    /**
+     * Puts small tables before large ones, and parents before their children. A job that gets its products after its orders has to take back
+     * and repeat its results for all orders.
+     */
+    void sort() {
+        Map<TableName, MirroredTable> unordered = new LinkedHashMap<>(tables);
         Map<TableName, MirroredTable> ordered = new LinkedHashMap<>();
-        List.copyOf(unordered.keySet()).forEach(name -> append(name, unordered, ordered));
-        return ordered;
+        tables.entrySet().stream()
+                .sorted(Comparator.comparingLong(table -> Math.max(SMALL_ROWS, table.getValue().estimatedRows)))
+                .forEachOrdered(table -> append(table.getKey(), unordered, ordered));
+        tables = ordered;
     }
 
     private static void append(TableName name, Map<TableName, MirroredTable> from, Map<TableName, MirroredTable> to) {
