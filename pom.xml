@@ -82,7 +82,7 @@
     <jackson.version>2.22.4</jackson.version>
     <weld.version>6.0.4.Final</weld.version>
     <smallrye-config.version>3.17.2</smallrye-config.version>
-    <resteasy.version>6.2.16.Final</resteasy.version>
+    <resteasy.version>6.2.19.Final</resteasy.version>
     <!-- Newer than the one that resteasy-undertow brings: before 2.3.25, requests can be smuggled (CVE-2026-28367 to -28369). -->
     <undertow.version>2.3.27.Final</undertow.version>
     <avro.version>1.12.2</avro.version>
@@ -101,13 +101,18 @@
     <jdbi.version>3.55.0</jdbi.version>
     <!-- The client of a major release works with servers of that release and the next. -->
     <elasticsearch-java.version>8.19.12</elasticsearch-java.version>
+    <!-- Newer than those that elasticsearch-java brings, which have CVE-2026-9563 and CVE-2026-45292. -->
+    <parsson.version>1.1.9</parsson.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <!-- Newer than the one that Maven Resolver brings, which has CVE-2025-67030. Release 4 lacks the XML classes. -->
+    <plexus-utils.version>3.6.4</plexus-utils.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <iceberg.version>1.12.0</iceberg.version>
     <parquet-floor.version>2.3</parquet-floor.version>
-    <!-- The version that kafka-clients brings. -->
-    <zstd.version>1.5.6-10</zstd.version>
+    <!-- Newer than the one that kafka-clients brings, which has CVE-2026-87795, -87823 to -87825 and -87877. -->
+    <zstd.version>1.5.7-28</zstd.version>
     <!-- Later releases need Java 21. -->
     <hppc.version>0.10.0</hppc.version>
     <mongodb.version>5.15.0</mongodb.version>
@@ -363,6 +368,11 @@
         <version>${kafka.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>connect-api</artifactId>
         <version>${kafka.version}</version>
@@ -546,6 +556,28 @@
         <groupId>co.elastic.clients</groupId>
         <artifactId>elasticsearch-java</artifactId>
         <version>${elasticsearch-java.version}</version>
+        <exclusions>
+          <!-- The connector gives the client a mapper of Jackson 2. -->
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.parsson</groupId>
+        <artifactId>parsson</artifactId>
+        <version>${parsson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-api</artifactId>
+        <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.plexus</groupId>
+        <artifactId>plexus-utils</artifactId>
+        <version>${plexus-utils.version}</version>
       </dependency>
       <!-- RFC 4180, with byte positions. -->
       <dependency>

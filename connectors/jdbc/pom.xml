@@ -68,7 +68,6 @@
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
-      <version>${zstd.version}</version>
     </dependency>
     <dependency>
       <groupId>org.xerial</groupId>

@@ -36,7 +36,6 @@
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
-      <version>${zstd.version}</version>
     </dependency>
     <!-- For the chain of credentials, signatures and retries. -->
     <dependency>

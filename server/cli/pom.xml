@@ -151,7 +151,7 @@
                 <artifactItem>
                   <groupId>org.codehaus.plexus</groupId>
                   <artifactId>plexus-utils</artifactId>
-                  <version>3.6.1</version>
+                  <version>${plexus-utils.version}</version>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${lib.directory}/kafka-runtime</outputDirectory>

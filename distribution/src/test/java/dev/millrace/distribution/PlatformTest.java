@@ -29,7 +29,7 @@ class PlatformTest {
             org/sqlite/native/FreeBSD/x86_64/libsqlitejdbc.so, ''
             org/sqlite/native/Mac/x86_64/libsqlitejdbc.dylib, macos-x86_64
             org/xerial/snappy/native/Linux/x86/libsnappyjava.so, ''
-            darwin/x86_64/libzstd-jni-1.5.6-10.dylib, macos-x86_64
+            darwin/x86_64/libzstd-jni-1.5.7-28.dylib, macos-x86_64
             net/jpountz/util/linux/amd64/liblz4-java.so, linux-x86_64
             """)
     void knows_its_libraries(String library, String owner) {
