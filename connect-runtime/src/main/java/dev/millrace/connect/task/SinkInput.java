@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import java.time.Duration;
@@ -38,7 +39,7 @@ final class SinkInput implements WholeTransactions.Input {
 
     /** Call it before the first poll. */
     void fetchBlocks(boolean forColumns) {
-        blocks = BlockCollector.installIn(consumer);
+        blocks = ClientInternals.areKnown() ? BlockCollector.installIn(consumer) : null;
         if (blocks != null && forColumns && !ports.limitsPolls()) {
             blocks.setPollRecordsMax(ColumnarSinkRecords.SIZE_MAX);
         }

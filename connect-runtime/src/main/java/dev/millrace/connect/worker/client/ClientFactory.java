@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker.client;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
+import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.producer.OpenBatches;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -25,7 +26,7 @@ public final class ClientFactory {
 
     /** Creates a producer for the records of a source, which one thread at a time sends. */
     public static Producer<byte[], byte[]> sourceProducer(Map<String, Object> settings, Supplier<Admin> admins) {
-        return create(() -> OpenBatches.suit(settings)
+        return create(() -> ClientInternals.areKnown() && OpenBatches.suit(settings)
                 ? new BatchProducer(settings, admins)
                 : new SourceProducer(settings, admins));
     }
