@@ -16,10 +16,12 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,10 @@ public record Outline(
     private static final String STALE = "stale.ms";
     private static final String TITLE = "title";
     private static final String QUERY = "query";
+
+    /** Each verdict asks for the fingerprint of a stored config, which has the whole plan of a query. An entry ends with its config. */
+    private static final Map<Map<String, String>, Integer> FINGERPRINTS =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
      * The topics of a job.
@@ -99,8 +105,12 @@ public record Outline(
         return new Outline(assumed, views, origins, staleMs);
     }
 
-    /** Leaves out secrets, and references, which stand for the secrets of a stored config. */
     static int fingerprint(Map<String, String> config) {
+        return FINGERPRINTS.computeIfAbsent(config, Outline::hash);
+    }
+
+    /** Leaves out secrets, and references, which stand for the secrets of a stored config. */
+    private static int hash(Map<String, String> config) {
         Map<String, String> deciding = ConnectorDefinition.withPrefix(AbstractJobConnector.SETTINGS_PREFIX, config);
         return List.of(
                         config.getOrDefault(JobConfig.CLASS, ""),
