@@ -55,7 +55,7 @@ final class OffsetCommitter implements CommitSchedule, AutoCloseable {
     private static void run(Runnable commit) {
         try {
             commit.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("Offsets not committed", e);
         }
     }

@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.rows.Lasting;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -51,7 +52,8 @@ public final class Expiry implements AutoCloseable {
     private Expiry(ConnectWorker worker, List<Subscriber> ofRun, long delayMs) {
         this.worker = worker;
         this.ofRun = ofRun;
-        var unused = thread.scheduleWithFixedDelay(this::tick, delayMs, PAUSE_MS_MIN, TimeUnit.MILLISECONDS);
+        var unused =
+                thread.scheduleWithFixedDelay(new Lasting(this::tick), delayMs, PAUSE_MS_MIN, TimeUnit.MILLISECONDS);
     }
 
     /** Starts for the pipelines that are deployed on a started worker. */

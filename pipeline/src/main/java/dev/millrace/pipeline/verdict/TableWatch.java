@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.deadletter.LetterWatch;
 import dev.millrace.connect.worker.deployment.Annotations;
+import dev.millrace.rows.Lasting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class TableWatch implements AutoCloseable {
 
     private final ConnectWorker worker;
     private final LetterWatch letters;
-    private final Thread thread = new Thread(null, this::loop, "pipeline-tables", 0, false);
+    private final Thread thread = new Thread(null, new Lasting(this::loop), "pipeline-tables", 0, false);
     private volatile List<Deployment> deployments = List.of();
     private long planVersion;
     private long changedMs;

@@ -78,8 +78,16 @@ public final class ReloadingSslFactory implements AutoCloseable {
         this.versionsSeen = versions();
         this.versionsTried = versionsSeen;
         this.stores = load(this.configs, Instant.now());
-        this.polling =
-                POLLER.scheduleWithFixedDelay(() -> poll(Instant.now()), POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        this.polling = POLLER.scheduleWithFixedDelay(this::pollOrLog, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** The executor would end the polls without a word, and with them the warnings of an expiry. */
+    private void pollOrLog() {
+        try {
+            poll(Instant.now());
+        } catch (RuntimeException | Error e) {
+            LOG.error("Certificates are not checked, will try again: owner={}", label, e);
+        }
     }
 
     private static ScheduledThreadPoolExecutor newPoller() {

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.code;
 
+import dev.millrace.rows.Lasting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,7 +136,10 @@ public final class CodeStore implements AutoCloseable {
                 return thread;
             });
             var unused = collector.scheduleWithFixedDelay(
-                    this::collect, FIRST_COLLECTION.toMillis(), Retention.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                    new Lasting(this::collect),
+                    FIRST_COLLECTION.toMillis(),
+                    Retention.INTERVAL.toMillis(),
+                    TimeUnit.MILLISECONDS);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.group.Announcement;
 import dev.millrace.connect.plan.group.Grant;
 import dev.millrace.connect.plan.group.Membership;
+import dev.millrace.rows.Lasting;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class GroupMember implements WorkerGroup {
     private final InstantSource clock;
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::run, "connect-group");
+    private final Thread thread = new Thread(new Lasting(this::run), "connect-group");
     private Runnable onChange = () -> {};
     private volatile @Nullable Consumer<?, ?> consumer;
     private volatile @Nullable Problem error;

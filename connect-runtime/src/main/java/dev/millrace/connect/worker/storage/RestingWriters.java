@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.storage;
 import dev.millrace.connect.position.Announcer;
 import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.connect.position.PositionRecord.Announcement;
+import dev.millrace.rows.Lasting;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +43,10 @@ public final class RestingWriters implements AutoCloseable {
         PositionStore store = storage.positions();
         if (store != null) {
             var unused = thread.scheduleWithFixedDelay(
-                    () -> look(store), MirrorPositions.LOOKUP_MS, MirrorPositions.LOOKUP_MS, TimeUnit.MILLISECONDS);
+                    new Lasting(() -> look(store)),
+                    MirrorPositions.LOOKUP_MS,
+                    MirrorPositions.LOOKUP_MS,
+                    TimeUnit.MILLISECONDS);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.supervision;
 import dev.millrace.connect.health.DiskSpace;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.rows.Lasting;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
@@ -36,7 +37,7 @@ public final class DiskWatch implements AutoCloseable {
 
     private final Admin admin;
     private final InstantSource clock;
-    private final Thread thread = new Thread(null, this::loop, "disk-watch", 0, false);
+    private final Thread thread = new Thread(null, new Lasting(this::loop), "disk-watch", 0, false);
     private volatile @Nullable Problem problem;
     private volatile long sinceMs;
     private long replicas;

@@ -16,6 +16,7 @@ import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.group.WorkerGroup;
 import dev.millrace.connect.worker.storage.PlanStore;
+import dev.millrace.rows.Lasting;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,7 +47,7 @@ public final class Reconciler {
     private final Map<String, ConnectorLedger> ledgers = new ConcurrentHashMap<>();
     private final Queue<Broadcast.Restart> requests = new ConcurrentLinkedQueue<>();
     private final Signal signal = new Signal();
-    private final Thread thread = new Thread(this::run, "connect-reconciler");
+    private final Thread thread = new Thread(new Lasting(this::run), "connect-reconciler");
     private volatile boolean changed;
     private volatile boolean stopping;
     private volatile Hold hold = Hold.NOTHING;

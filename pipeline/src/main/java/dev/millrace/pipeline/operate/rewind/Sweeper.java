@@ -4,6 +4,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.rows.Lasting;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.concurrent.CountDownLatch;
@@ -52,7 +53,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     public void start() {
-        var thread = new Thread(null, this::loop, "pipeline-sweeper", 0, false);
+        var thread = new Thread(null, new Lasting(this::loop), "pipeline-sweeper", 0, false);
         thread.setDaemon(true);
         thread.start();
     }

@@ -2,6 +2,7 @@ package dev.millrace.server.history;
 
 import dev.millrace.broker.metrics.Totals;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.rows.Lasting;
 import dev.millrace.server.history.Timeline.Samples;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class Recorder implements AutoCloseable {
     }
 
     public void start() {
-        var thread = new Thread(this::run, "millrace-history");
+        var thread = new Thread(new Lasting(this::run), "millrace-history");
         thread.setDaemon(true);
         thread.start();
     }

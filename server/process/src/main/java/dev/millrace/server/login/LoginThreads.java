@@ -1,5 +1,6 @@
 package dev.millrace.server.login;
 
+import dev.millrace.rows.Lasting;
 import dev.millrace.server.config.LoginSettings;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -31,7 +32,7 @@ public final class LoginThreads implements AutoCloseable {
     public LoginThreads(Users users, LoginSettings settings) {
         logins = new Logins(users, settings, Time.SYSTEM::hiResClockMs, strangers, known);
         strangers.allowCoreThreadTimeOut(true);
-        var unused = known.scheduleWithFixedDelay(logins::removeUnused, 1, 1, TimeUnit.MINUTES);
+        var unused = known.scheduleWithFixedDelay(new Lasting(logins::removeUnused), 1, 1, TimeUnit.MINUTES);
     }
 
     public Logins logins() {
