@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,6 +31,11 @@ public final class ProcessHalt implements FatalErrorHandler {
     private static final String MESSAGE = "Halting the process after a fatal error: thread=";
     private static final int LINE_BYTES_MAX = 1024;
 
+    /** The last line after an {@link OutOfMemoryError}. The log may go to a file, and no memory may be left to make a text. */
+    private static final byte[] HEAP_LINE = ("millrace: out of memory with a heap of "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MB: give the process more with MILLRACE_HEAP\n")
+            .getBytes(StandardCharsets.US_ASCII);
+
     /** Enough to log one line, and large enough for the garbage collector to reclaim. */
     private static final int RESERVED_BYTES = 128 << 10;
 
@@ -51,6 +57,7 @@ public final class ProcessHalt implements FatalErrorHandler {
     private final byte[] line = new byte[LINE_BYTES_MAX];
 
     private int lineEnd;
+    private boolean isOutOfMemory;
     private volatile boolean halting;
 
     private final AtomicBoolean started = new AtomicBoolean();
@@ -77,12 +84,13 @@ public final class ProcessHalt implements FatalErrorHandler {
         if (started.compareAndSet(false, true)) {
             reserved = null;
             prepareLine(owner, error);
+            isOutOfMemory = error instanceof OutOfMemoryError;
             halting = true;
             LockSupport.unpark(deadline);
             try {
                 log.onError(owner, error);
             } catch (Throwable loggingFailed) {
-                printLine();
+                print(line, lineEnd);
             }
             halt();
         }
@@ -112,9 +120,9 @@ public final class ProcessHalt implements FatalErrorHandler {
     }
 
     /** Writes to the file descriptor itself: the logger and System.err may be blocked. */
-    private void printLine() {
+    private void print(byte[] text, int length) {
         try {
-            err.write(line, 0, lineEnd);
+            err.write(text, 0, length);
         } catch (IOException | RuntimeException | Error e) {
             // There is no other place to report to.
         }
@@ -139,12 +147,15 @@ public final class ProcessHalt implements FatalErrorHandler {
             left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
         }
         if (halted.getCount() > 0) {
-            printLine();
+            print(line, lineEnd);
             halt();
         }
     }
 
     private void halt() {
+        if (isOutOfMemory) {
+            print(HEAP_LINE, HEAP_LINE.length);
+        }
         halt.accept(STATUS);
         halted.countDown();
     }

@@ -56,6 +56,15 @@ class ProcessHaltTest {
     }
 
     @Test
+    void the_last_line_after_a_lack_of_memory_names_the_heap_although_the_log_has_the_error() {
+        ProcessHalt halt = new ProcessHalt((owner, error) -> reported.add(owner), statuses::add, NEVER_MS, printed);
+        halt.onError("a loop", new OutOfMemoryError("Java heap space"));
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .startsWith("millrace: out of memory")
+                .endsWith("MILLRACE_HEAP\n");
+    }
+
+    @Test
     void halts_even_if_logging_blocks() throws Exception {
         CountDownLatch logUnblocked = new CountDownLatch(1);
         CompletableFuture<Integer> status = new CompletableFuture<>();
