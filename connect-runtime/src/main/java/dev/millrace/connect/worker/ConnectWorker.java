@@ -20,6 +20,7 @@ import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.connect.worker.supervision.Hold;
 import java.time.InstantSource;
 import java.util.List;
@@ -136,8 +137,12 @@ public final class ConnectWorker implements AutoCloseable {
         if (worker == null) {
             return new WorkerHealth(WorkerHealth.Status.starting, "Worker is still starting up.");
         }
+        HeapWatch heap = HeapWatch.OF_PROCESS;
         String error =
                 closed ? "The worker is stopping." : worker.storage().log().error();
+        if (heap.hasLostThread()) {
+            error = "One of its threads has ended: restart the process.";
+        }
         if (error == null) {
             error = worker.group().error();
         }
@@ -148,6 +153,9 @@ public final class ConnectWorker implements AutoCloseable {
                         WorkerHealth.Status.unhealthy,
                         "Worker was unable to handle this request and may be unable to handle other requests. "
                                 + error);
+        if (heap.isExhausted()) {
+            return own.withFullHeap();
+        }
         return worker.disks().problem().map(disk -> own.withDisk(disk.code())).orElse(own);
     }
 

@@ -63,6 +63,7 @@ record Message(String text, String pipeline, List<Entry> events) {
             case NEEDS_REPAIR -> " needs a repair";
             case LOST_RECORDS -> " has missed records";
             case STALE -> " is too far behind";
+            case OUT_OF_MEMORY -> " is out of memory, and needs a larger `MILLRACE_HEAP`";
             default -> " is failing";
         };
     }

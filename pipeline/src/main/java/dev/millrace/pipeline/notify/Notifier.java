@@ -5,7 +5,9 @@ import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.storage.PlanStore;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.rows.Causes;
+import dev.millrace.rows.Lasting;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +61,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     static Thread startThread(Runnable loop) {
-        var started = new Thread(null, loop, "pipeline-notify", 0, false);
+        var started = new Thread(null, new Lasting(loop::run), "pipeline-notify", 0, false);
         started.setDaemon(true);
         started.start();
         return started;
@@ -94,7 +96,8 @@ public final class Notifier implements AutoCloseable {
                 sender.step(hasChanged);
             }
             return true;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            HeapWatch.OF_PROCESS.onFailure(e);
             if (Causes.include(e, AuthorizationException.class)) {
                 LOG.debug("A worker without the right to the history has no pipelines: error={}", e.toString());
             } else if (closed.getCount() > 0) {

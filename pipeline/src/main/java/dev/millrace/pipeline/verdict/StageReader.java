@@ -131,6 +131,9 @@ record StageReader(
         if (details.type() == ConnectorType.JOB && RestartPolicy.awaitsInput(trouble.problem())) {
             return "waits for a table or column that its source has lost";
         }
+        if (trouble.problem().code() == Code.OUT_OF_MEMORY) {
+            return "is " + trouble.stateAndTime() + ": its process is out of memory; raise MILLRACE_HEAP";
+        }
         return "is " + (trouble.problem().code() == Code.FULL_DISK ? trouble.line() : trouble.stateAndTime());
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.server;
 
 import dev.millrace.cli.main.Millrace;
+import dev.millrace.server.assembly.HeapDeadline;
 import dev.millrace.server.logging.StopHook;
 
 /** The entry point of {@code millrace}. */
@@ -10,6 +11,10 @@ public final class Main {
 
     public static void main(String[] arguments) {
         StopHook.keepLoggingOpen();
-        System.exit(Millrace.ofProcess().execute(arguments));
+        try {
+            System.exit(Millrace.ofProcess().execute(arguments));
+        } catch (OutOfMemoryError e) {
+            HeapDeadline.haltNow(e);
+        }
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The health of a worker (KIP-1017).
  *
- * @param problem of a broker's disk. It leaves the status as it is, since a restart would not help
+ * @param problem of the worker's heap, or else of a broker's disk. It leaves the status as it is, since a restart would not help
  */
 public record WorkerHealth(
         Status status,
@@ -28,6 +28,10 @@ public record WorkerHealth(
     public WorkerHealth withDisk(Code code) {
         return new WorkerHealth(
                 status, message + (code == Code.FULL_DISK ? " A disk is full." : " A disk is nearly full."), code);
+    }
+
+    public WorkerHealth withFullHeap() {
+        return new WorkerHealth(status, message + " The heap is full: raise MILLRACE_HEAP.", Code.OUT_OF_MEMORY);
     }
 
     @JsonIgnore

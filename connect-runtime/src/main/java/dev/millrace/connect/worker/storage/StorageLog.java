@@ -35,6 +35,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.apache.kafka.common.utils.KafkaThread;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -105,8 +106,9 @@ public final class StorageLog implements AutoCloseable {
         this.consumer = consumer;
         this.producer = producer;
         this.readers = Map.copyOf(readers);
-        this.thread = new Thread(this::run, "connect-storage");
-        this.thread.setDaemon(true);
+        // An Error may lose polled records, so it ends this thread. It is then noticed like the end of a client's
+        // thread.
+        this.thread = KafkaThread.daemon("connect-storage", this::run);
     }
 
     /**

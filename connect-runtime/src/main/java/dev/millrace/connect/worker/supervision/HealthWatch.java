@@ -36,16 +36,19 @@ final class HealthWatch {
     /** The last look at which the plugin did long work. The rest of that call counts from there. */
     private long longWorkAtMs;
 
+    private @Nullable Trouble last;
+
     /** @param shown makes an error fit for the status */
     HealthWatch(@Nullable Trouble inherited, UnaryOperator<Problem> shown) {
         this.health = new HealthState(inherited);
         this.shown = shown;
+        this.last = inherited;
     }
 
     /** Returns the part's trouble; null while it is healthy. */
     @Nullable
     Trouble look(PluginThread thread, long nowMs) {
-        Trouble before = health.trouble();
+        Trouble before = last;
         health.onLook(symptoms(thread, nowMs), nowMs);
         if (!health.isClear()) {
             thread.vitals().requestEvidence();
@@ -53,12 +56,13 @@ final class HealthWatch {
             thread.endOutage(causes);
             causes.clear();
         }
-        Trouble trouble = health.trouble();
+        Trouble trouble = thread.isResting() ? health.trouble() : HeapWatch.OF_PROCESS.explain(health.trouble());
         if (before == null && trouble != null && trouble.state() != Trouble.State.FAILED) {
             LOG.warn("Records don't get through: {} cause={}", thread.work().id(), trouble.cause());
         } else if (before != null && trouble == null) {
             LOG.info("The trouble has ended: {} lastedMs={}", thread.work().id(), nowMs - before.since());
         }
+        last = trouble;
         return trouble;
     }
 

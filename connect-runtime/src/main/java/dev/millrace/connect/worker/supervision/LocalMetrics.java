@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
@@ -65,7 +66,9 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
                 troubles.merge(id.connector(), trouble, BinaryOperator.minBy(Trouble.WORST_FIRST));
             }
         }
-        Trouble ofWorker = disks.trouble().orElse(group.trouble());
+        Trouble ofWorker = disks.trouble()
+                .or(() -> Optional.ofNullable(group.trouble()).map(HeapWatch.OF_PROCESS::explain))
+                .orElse(null);
         if (ofWorker != null) {
             image.connectors().values().stream()
                     .filter(plan -> plan.target() == TargetState.RUNNING)

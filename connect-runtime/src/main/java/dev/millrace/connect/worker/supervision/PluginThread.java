@@ -137,6 +137,7 @@ public abstract class PluginThread implements WarningCapture.Owner {
 
     /** Keeps the first failure; later ones may follow from it. */
     final synchronized void fail(Throwable cause) {
+        HeapWatch.OF_PROCESS.onFailure(cause);
         if (failure == null) {
             failure = Failures.outOfMemory(cause)
                     .map(error -> outOfMemory(error, cause))

@@ -8,6 +8,7 @@ import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.rows.Lasting;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
     private final Map<WorkId, Published> published = new HashMap<>();
     private final Queue<Runnable> failures = new ConcurrentLinkedQueue<>();
     private final Signal signal = new Signal();
-    private final Thread thread = new Thread(this::run, "connect-status");
+    private final Thread thread = new Thread(new Lasting(this::run), "connect-status");
     private volatile Map<WorkId, Supervisor> runs = Map.of();
     private volatile boolean changed;
     private volatile boolean closing;
@@ -110,6 +111,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
                 publish();
                 removeUnplanned();
             } catch (RuntimeException | OutOfMemoryError e) { // A plugin may have filled the heap.
+                HeapWatch.OF_PROCESS.onFailure(e);
                 LOG.warn("Statuses not published, will try again: error={}", e.toString());
             }
             try {

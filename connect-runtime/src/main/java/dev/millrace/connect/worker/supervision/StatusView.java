@@ -97,7 +97,8 @@ public record StatusView(
         Stream<@Nullable Trouble> ofParts = Stream.concat(
                         Stream.of(WorkId.of(plan.name())), plan.tasks().stream().map(WorkId::of))
                 .map(id -> storage.activities().latest(id).trouble());
-        return Stream.concat(ofParts, Stream.ofNullable(plan.target() == TargetState.RUNNING ? group.trouble() : null))
+        Trouble cutOff = plan.target() == TargetState.RUNNING ? group.trouble() : null;
+        return Stream.concat(ofParts, Stream.ofNullable(cutOff).map(HeapWatch.OF_PROCESS::explain))
                 .filter(Objects::nonNull)
                 .min(Trouble.WORST_FIRST)
                 .orElse(null);

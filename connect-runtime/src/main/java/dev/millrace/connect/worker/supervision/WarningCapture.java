@@ -12,11 +12,12 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import org.apache.kafka.common.utils.KafkaThread;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the warnings and errors that plugins log or raise to the owner of the logging thread, each as one line without secrets. A
- * thread belongs to the owner of the thread that has created it. Thread-safe.
+ * thread belongs to the owner of the thread that has created it. The {@link HeapWatch} hears of each logged error. Thread-safe.
  */
 public final class WarningCapture extends Handler {
 
@@ -51,13 +52,15 @@ public final class WarningCapture extends Handler {
 
     /** Sets the owner of this thread, and of the threads that it creates. */
     public static void begin(Owner owner) {
-        Logger root = Logger.getLogger("");
-        synchronized (INSTANCE) {
-            if (!List.of(root.getHandlers()).contains(INSTANCE)) {
-                root.addHandler(INSTANCE);
-            }
-        }
+        install();
         WarningListener.OF_THREAD.set(owner);
+    }
+
+    static synchronized void install() {
+        Logger root = Logger.getLogger("");
+        if (!List.of(root.getHandlers()).contains(INSTANCE)) {
+            root.addHandler(INSTANCE);
+        }
     }
 
     @Override
@@ -67,6 +70,9 @@ public final class WarningCapture extends Handler {
         }
 
         String logger = String.valueOf(record.getLoggerName());
+        if (HeapWatch.OF_PROCESS.onFailure(record.getThrown()) && logger.equals(KafkaThread.class.getName())) {
+            onThreadLost(record.getThrown());
+        }
         if (!(WarningListener.OF_THREAD.get() instanceof Owner owner)
                 || NO_PLUGINS.stream().anyMatch(logger::startsWith)) {
             return;
@@ -74,6 +80,16 @@ public final class WarningCapture extends Handler {
         Throwable thrown = record.getThrown();
         String text = messages.formatMessage(record) + (thrown == null ? "" : ": " + Failures.reason(thrown));
         owner.onWarning(logger, shown(Problem.of(Code.OTHER, text)), thrown);
+    }
+
+    /** A client of Kafka logs the end of its thread, and then waits for ever as if the brokers were silent. */
+    private static void onThreadLost(Throwable outOfMemory) {
+        if (WarningListener.OF_THREAD.get() instanceof PluginThread owner) {
+            owner.fail(outOfMemory);
+            owner.stop();
+        } else {
+            HeapWatch.OF_PROCESS.onThreadLost();
+        }
     }
 
     private static Problem shown(Problem warning) {

@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.answer.RunState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.utils.KafkaThread;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,18 @@ class SupervisorTest {
                 .hasMessageStartingWith("out of memory (Java heap space)")
                 .hasMessageContaining("MILLRACE_HEAP");
         assertThat(run.restartAtMs()).isNull();
+    }
+
+    @Test
+    void a_full_heap_that_ends_the_thread_of_its_client_fails_it() throws InterruptedException {
+        Thread sender = KafkaThread.daemon("kafka-producer-network-thread", () -> {
+            WarningCapture.begin(thread);
+            throw new OutOfMemoryError("Java heap space");
+        });
+        sender.start();
+        sender.join();
+
+        assertThat(supervisor(0, 0).check(nowMs).orElseThrow()).hasMessageContaining("MILLRACE_HEAP");
     }
 
     @ParameterizedTest

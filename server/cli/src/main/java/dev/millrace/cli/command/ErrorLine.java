@@ -2,6 +2,7 @@ package dev.millrace.cli.command;
 
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.manual.Manual;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.Causes;
@@ -34,13 +35,23 @@ public final class ErrorLine {
     private ErrorLine() {}
 
     /** Prints the line for an exception, or one for each error of a compilation. */
-    public static void print(PrintWriter err, Throwable exception) {
+    public static void print(PrintWriter err, Throwable thrown) {
+        Throwable exception = withHeapNamed(thrown);
         if (!isUsersToMend(exception)) {
             LOG.error("Unexpected", exception);
         }
         lines(exception).forEach(line -> err.println("millrace: " + TerminalText.line(line)));
         printReadMore(err, problems(exception));
         err.flush();
+    }
+
+    /** A full heap may show as any error, such as a timeout or a class that could not be initialized. */
+    private static Throwable withHeapNamed(Throwable exception) {
+        HeapWatch heap = HeapWatch.OF_PROCESS;
+        boolean isNamed = Problem.from(exception).code() == Code.OUT_OF_MEMORY;
+        return !isNamed && (heap.onFailure(exception) || heap.isExhausted())
+                ? heap.problem().toException(exception)
+                : exception;
     }
 
     /** Returns the lines of an exception, without secrets. */

@@ -8,6 +8,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.Secrets;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.HookUrl;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -18,6 +19,7 @@ import dev.millrace.pipeline.operate.runner.Operations;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.UserError;
+import dev.millrace.server.assembly.HeapDeadline;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.Logs;
@@ -125,7 +127,7 @@ public final class PipelineRun {
      * @throws UserError, PipelineException when the pipeline can't run
      */
     public RunReport run() throws InterruptedException {
-        try {
+        try (HeapDeadline ignored = HeapDeadline.start()) {
             return runAndNotify();
         } finally {
             console.clearProgress();
@@ -322,6 +324,9 @@ public final class PipelineRun {
             return report;
         } catch (RuntimeException e) {
             throw RunStorage.causeOf(e, storage::require);
+        } catch (OutOfMemoryError e) {
+            HeapWatch.OF_PROCESS.onFailure(e); // So the server is not waited for.
+            throw e;
         } finally {
             if (notifier != null) {
                 notifier.stopWatching();

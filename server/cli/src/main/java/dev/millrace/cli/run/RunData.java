@@ -15,6 +15,7 @@ import dev.millrace.pipeline.operate.OperationRequest.Action;
 import dev.millrace.pipeline.operate.runner.OperationRunner;
 import dev.millrace.pipeline.operate.runner.Operations;
 import dev.millrace.server.UserError;
+import dev.millrace.server.assembly.HeapDeadline;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.Logs;
@@ -43,6 +44,7 @@ public final class RunData implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable DataDirectory folder;
     private @Nullable RunStorage storage;
+    private @Nullable HeapDeadline deadline;
     private boolean hasParts;
     private volatile @Nullable OperationRunner operations;
 
@@ -120,6 +122,7 @@ public final class RunData implements AutoCloseable {
         requireRun(config, worker.configTopic().name());
         console.line("data in " + file.data());
         MillraceServer server;
+        deadline = deadline == null ? HeapDeadline.start() : deadline;
         try (var pending = new PendingServer(RunServerConfig.withoutWorker(file.options(), file.data()))) {
             Plugins plugins = LocalPlugins.of(worker);
             if (request.action() == Action.RELOAD || request.action() == Action.RECOMPUTE) {
@@ -234,7 +237,8 @@ public final class RunData implements AutoCloseable {
 
     @Override
     public void close() {
-        try (DataDirectory locked = folder) {
+        try (HeapDeadline ignored = deadline;
+                DataDirectory locked = folder) {
             closeServer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

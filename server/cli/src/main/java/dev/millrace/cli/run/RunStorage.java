@@ -1,9 +1,10 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 
-/** Watches the disk of a run, and closes its server accordingly. Not thread-safe. */
+/** Watches the disk and the heap of a run, and closes its server accordingly. Not thread-safe. */
 final class RunStorage {
     /** Time to close the remaining parts in order when nothing can be written. */
     private static final long ABANDON_MS = 2_000;
@@ -20,8 +21,12 @@ final class RunStorage {
         this.holdsTopics = holdsTopics;
     }
 
-    /** @throws UserError when the disk is full or has failed */
+    /** @throws UserError when the disk is full or has failed, or the heap is exhausted */
     void require() {
+        if (HeapWatch.OF_PROCESS.isExhausted()) {
+            lost = true;
+            throw HeapWatch.OF_PROCESS.problem().inside(UserError::new);
+        }
         try {
             folder.requireRoom();
             String failure = server.failure().toCompletableFuture().getNow(null);
@@ -34,28 +39,28 @@ final class RunStorage {
         }
     }
 
-    /** Returns whether the broker has lost its disk. */
+    /** Returns whether the broker has lost its disk, or the process is out of memory. */
     boolean isLost() {
         return lost;
     }
 
-    /** Returns the error of the disk if there is one. That can show as any other error first, such as a write without an answer. */
-    static RuntimeException causeOf(RuntimeException failure, Runnable checkDisk) {
+    /** Returns the error of the disk or heap if there is one. That can show as any other error first, such as a write without an answer. */
+    static RuntimeException causeOf(RuntimeException failure, Runnable check) {
         try {
-            checkDisk.run();
+            check.run();
             return failure;
-        } catch (UserError disk) {
-            disk.addSuppressed(failure);
-            return disk;
+        } catch (UserError cause) {
+            cause.addSuppressed(failure);
+            return cause;
         }
     }
 
     /**
-     * Closes the server. Tasks and producers wait until their records are acknowledged. On a full disk they would wait for
+     * Closes the server. Tasks and producers wait until their records are acknowledged. On a full disk or heap they would wait for
      * all timeouts and save nothing, and the next run repeats the work anyway.
      */
     void closeServer() throws InterruptedException {
-        if (lost) {
+        if (lost || HeapWatch.OF_PROCESS.isExhausted()) {
             server.abandon(ABANDON_MS);
         } else {
             server.close();

@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.notify.Notifier;
 import dev.millrace.pipeline.operate.rewind.Sweeper;
@@ -184,6 +185,7 @@ class ConnectService {
             throw new IllegalStateException("The Connect worker is being stopped");
         }
         if (!started) {
+            HeapWatch.OF_PROCESS.start();
             here.start();
             started = true;
             expiry = held ? null : Expiry.start(here); // A run has its own.

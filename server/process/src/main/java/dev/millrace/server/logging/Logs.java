@@ -1,6 +1,7 @@
 package dev.millrace.server.logging;
 
 import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.server.UserError;
 import java.io.IOException;
@@ -116,6 +117,10 @@ public final class Logs {
             }
         }
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+            if (HeapWatch.OF_PROCESS.onFailure(failure)) { // On standard error, it could follow a run's last line.
+                OURS.log(Level.SEVERE, "A thread has ended: thread=" + thread.getName(), failure);
+                return;
+            }
             var trace = new StringWriter();
             failure.printStackTrace(new PrintWriter(trace));
             System.err.print(KnownSecrets.OF_PROCESS.hide("Exception in thread \"" + thread.getName() + "\" " + trace));
