@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.notify;
 
 import dev.millrace.connect.health.MirrorFigures;
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.TargetState;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One look at a part. It has no text of an error, which may quote a record.
  *
  * @param backlog a large lag, or a mirror's long delay; 0 for a small one
- * @param impact null unless the part keeps tables from being right
+ * @param impact null unless the part keeps tables from being right, or is out of memory
  */
 record Sight(State state, long backlog, @Nullable Impact impact) {
 
@@ -72,12 +73,20 @@ record Sight(State state, long backlog, @Nullable Impact impact) {
                         name,
                         new Sight(
                                 image.suspended().containsKey(name) ? State.ABSENT : state(plan, details),
-                                backlog(details, worker.statuses().mirror(name))));
+                                backlog(details, worker.statuses().mirror(name)),
+                                ofHeap(details.trouble())));
             }
         }
         sights.put(
                 DISK, worker.disks().problem().map(disk -> ofDisk(disk.code())).orElse(new Sight(State.WORKING, 0)));
         return sights;
+    }
+
+    /** A full heap stops all parts of its worker, while the verdicts blame only the first on each table's way. */
+    private static @Nullable Impact ofHeap(@Nullable Trouble trouble) {
+        return trouble != null && trouble.problem().code() == Code.OUT_OF_MEMORY
+                ? new Impact(Verdict.STOPPED, Code.OUT_OF_MEMORY, List.of(), 0)
+                : null;
     }
 
     private static Sight ofDisk(Code code) {
