@@ -1110,6 +1110,18 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- The launcher's build skips the tests, and needs no scheduler for them. -->
+    <profile>
+      <id>scheduler</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>build-scheduler</module>
+      </modules>
+    </profile>
     <!-- The launcher's build makes no package, and needs no poms for one. -->
     <profile>
       <id>packaged</id>

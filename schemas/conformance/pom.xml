@@ -68,7 +68,7 @@
         <executions>
           <execution>
             <id>older-avro</id>
-            <phase>generate-test-resources</phase>
+            <phase>process-test-classes</phase>
             <goals>
               <goal>copy</goal>
             </goals>
