@@ -159,6 +159,12 @@ class PurgeTest {
         }
     }
 
+    /** An apply does not wait for tasks. The mirror's task writes its offset, and the sink's creates its group and its dead letters' topic. */
+    private static void awaitShopsOtherParts() {
+        await().until(() -> !first.connectWorker().offsets("shop-log").offsets().isEmpty());
+        await().untilAsserted(() -> assertThat(names()).contains("group connect-shop-out", "shop-errors"));
+    }
+
     private static void send(String topic) throws Exception {
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", first.bootstrapServers()),
@@ -185,7 +191,7 @@ class PurgeTest {
         apply(SHOP.replace("ID", "sum-2").replace(",routed", ""));
         awaitValues("counts", "1", "1", "1", "1", "1", "1");
         register("routed-value");
-        await().until(() -> !first.connectWorker().offsets("shop-log").offsets().isEmpty());
+        awaitShopsOtherParts();
         SlotSource.released.clear();
         // As by a worker that is killed between the deletion and the release.
         first.connectWorker().execute(new PlanCommand.RemoveConnector("shop-log"));
@@ -220,7 +226,7 @@ class PurgeTest {
         assertThat(apply(SHOP.replace("ID", "sum"))).doesNotContain("purge");
         awaitValues("counts", "1", "1", "1");
         awaitValues("routed", "1", "2", "3");
-        await().until(() -> !first.connectWorker().offsets("shop-log").offsets().isEmpty());
+        awaitShopsOtherParts();
         run(first, "delete", "shop");
         assertThat(run(workers.second(), "delete", "shop", "--purge", "--yes"))
                 .contains("deleted 7 topics", "shop-log: dropped the slot db://a/shop");
