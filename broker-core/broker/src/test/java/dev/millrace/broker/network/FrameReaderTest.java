@@ -55,7 +55,7 @@ class FrameReaderTest {
             drain(reader, found);
         }
 
-        assertThat(found).usingRecursiveFieldByFieldElementComparator().containsExactlyElementsOf(expected);
+        assertThat(found).containsExactlyElementsOf(expected);
         stream.release();
     }
 
