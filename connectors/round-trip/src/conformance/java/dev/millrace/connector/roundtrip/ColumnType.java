@@ -18,7 +18,7 @@ import java.util.Random;
  */
 record ColumnType(Product product, String sql, Kind kind, List<Integer> sizes, List<String> extremes) {
 
-    private static final int RANDOM_SAMPLES = 8;
+    private static final int RANDOM_SPECIMENS = 8;
 
     static List<ColumnType> of(Product product) throws IOException {
         String file = "/columns/" + product.name().toLowerCase(Locale.ROOT) + ".txt";
@@ -43,15 +43,15 @@ record ColumnType(Product product, String sql, Kind kind, List<Integer> sizes, L
     }
 
     /** Returns random values, null and the extremes. */
-    List<Sample> samples(long seed) {
+    List<Specimen> specimens(long seed) {
         Random random = new Random(seed + sql.hashCode());
-        List<Sample> samples = new ArrayList<>();
-        for (int i = 0; i < RANDOM_SAMPLES && kind.isRandom(sizes); i++) {
-            samples.add(new Sample(samples.size(), kind.literal(random, sizes, product), false));
+        List<Specimen> specimens = new ArrayList<>();
+        for (int i = 0; i < RANDOM_SPECIMENS && kind.isRandom(sizes); i++) {
+            specimens.add(new Specimen(specimens.size(), kind.literal(random, sizes, product), false));
         }
-        extremes.forEach(literal -> samples.add(new Sample(samples.size(), literal, true)));
-        samples.add(new Sample(samples.size(), "NULL", false));
-        return samples;
+        extremes.forEach(literal -> specimens.add(new Specimen(specimens.size(), literal, true)));
+        specimens.add(new Specimen(specimens.size(), "NULL", false));
+        return specimens;
     }
 
     boolean hasTimeOfDay() {

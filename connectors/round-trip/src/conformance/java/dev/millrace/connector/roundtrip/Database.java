@@ -65,9 +65,9 @@ final class Database implements AutoCloseable {
                 .formatted(quoted(table), quoted("id"), quoted(COLUMN), type.sql()));
     }
 
-    void insert(String table, List<Sample> samples) throws SQLException {
-        for (Sample sample : samples) {
-            execute("INSERT INTO %s VALUES (%d, %s)".formatted(quoted(table), sample.id(), sample.literal()));
+    void insert(String table, List<Specimen> specimens) throws SQLException {
+        for (Specimen specimen : specimens) {
+            execute("INSERT INTO %s VALUES (%d, %s)".formatted(quoted(table), specimen.id(), specimen.literal()));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.millrace.connector.elasticsearch.RealElasticsearch;
 import dev.millrace.connector.roundtrip.Database.Product;
 import dev.millrace.connector.roundtrip.Outcome.Result;
 import dev.millrace.connector.roundtrip.Trip.Report;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Takes each column type of each database, with its extremes and random values, through each source, converter and sink,
- * and back. {@code -Dseed=N} chooses other random values, {@code -Dtypes=REGEX} some of the types, and {@code
- * -Dupdate.docs} rewrites the manual's tables.
+ * and back. Outside the profile {@code all} it takes a sample of each database's types. {@code -Dseed=N} chooses other
+ * random values, {@code -Dtypes=REGEX} other types, and {@code -Dupdate.docs} rewrites the manual's tables.
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -41,6 +42,9 @@ class RoundTripTest {
     private static final long PAGE_SEED = 1;
     private static final long SEED = Long.getLong("seed", PAGE_SEED);
     private static final String TYPES = System.getProperty("types", "");
+    private static final boolean UPDATES_PAGE = System.getProperty("update.docs") != null;
+    private static final boolean IS_SAMPLED = !Sample.isWhole() && TYPES.isEmpty() && !UPDATES_PAGE;
+    private static final int TYPES_PER_SAMPLED_TYPE = 5;
     private static final Path PAGE = Path.of("../../docs/connectors/types.md");
     private static final String BEGIN = "<!-- types:begin -->\n";
     private static final String END = "<!-- types:end -->";
@@ -76,7 +80,11 @@ class RoundTripTest {
     static List<ColumnType> types() throws IOException {
         List<ColumnType> types = new ArrayList<>();
         for (Product product : Product.values()) {
-            types.addAll(ColumnType.of(product));
+            List<ColumnType> own = new ArrayList<>(ColumnType.of(product));
+            if (IS_SAMPLED) {
+                own.retainAll(Sample.of(own.size() / TYPES_PER_SAMPLED_TYPE, own));
+            }
+            types.addAll(own);
         }
         types.removeIf(type -> !TYPES.isEmpty() && !type.toString().matches(TYPES));
         return types;
@@ -103,9 +111,15 @@ class RoundTripTest {
         assumeTrue(SEED == PAGE_SEED && TYPES.isEmpty(), "the manual has all types, with the default seed");
         assertThat(TABLE.rows()).isEqualTo(types().size());
         String page = Files.readString(PAGE);
+        if (IS_SAMPLED) {
+            assertThat(page.lines())
+                    .as("-Dupdate.docs rewrites the page")
+                    .containsSubsequence(TABLE.markdown().lines().toList());
+            return;
+        }
         String current =
                 page.substring(0, page.indexOf(BEGIN)) + BEGIN + TABLE.markdown() + page.substring(page.indexOf(END));
-        if (System.getProperty("update.docs") != null) {
+        if (UPDATES_PAGE) {
             Files.writeString(PAGE, current);
         }
         assertThat(PAGE).as("-Dupdate.docs rewrites the page").hasContent(current);
@@ -115,7 +129,7 @@ class RoundTripTest {
         Map<String, Report> reports = new LinkedHashMap<>();
         for (Way way : WAYS) {
             Database home = DATABASES.get(type.product());
-            reports.put(way.title(), Trip.make(home, type, sourceSettings, type.samples(SEED), way));
+            reports.put(way.title(), Trip.make(home, type, sourceSettings, type.specimens(SEED), way));
         }
         return reports;
     }
@@ -128,15 +142,15 @@ class RoundTripTest {
     private static List<String> faults(
             ColumnType type, String settings, Map<String, Report> reports, boolean isStrict) {
         List<String> faults = new ArrayList<>();
-        reports.forEach((way, report) -> report.outcomes().forEach((sample, outcome) -> {
+        reports.forEach((way, report) -> report.outcomes().forEach((specimen, outcome) -> {
             if (outcome.result() == Result.EQUAL) {
                 return;
             }
             String line = "%s, %s, %s: %.60s %s: %s"
-                    .formatted(type, settings, way, sample, outcome.result(), outcome.detail());
+                    .formatted(type, settings, way, specimen, outcome.result(), outcome.detail());
             System.out.println(line);
             boolean isAllowed = !isStrict
-                    || sample.isExtreme()
+                    || specimen.isExtreme()
                     || (outcome.result() == Result.REFUSED
                             && !way.equals(WAYS.get(0).title()));
             if (outcome.result() == Result.WRONG || !isAllowed) {
@@ -149,18 +163,18 @@ class RoundTripTest {
 
     /** Returns the values that fare worse in Avro than in JSON with schemas. */
     private static List<String> worseInAvro(ColumnType type, String settings, Map<String, Report> reports) {
-        Map<Sample, Outcome> json = reports.get(WAYS.get(0).title()).outcomes();
+        Map<Specimen, Outcome> json = reports.get(WAYS.get(0).title()).outcomes();
         List<String> faults = new ArrayList<>();
         for (Way way : WAYS) {
             if (way.format().isAvro()) {
-                reports.get(way.title()).outcomes().forEach((sample, avro) -> {
+                reports.get(way.title()).outcomes().forEach((specimen, avro) -> {
                     // Avro's strings are UTF-8, which has no form for this. JSON has an escape.
                     boolean isBeyondAvro = avro.detail().contains("half of a surrogate pair");
                     if (avro.result() != Result.EQUAL
-                            && avro.result() != json.get(sample).result()
+                            && avro.result() != json.get(specimen).result()
                             && !isBeyondAvro) {
                         faults.add("%s, %s, %s: %.60s %s, but in JSON %s"
-                                .formatted(type, settings, way.title(), sample, avro, json.get(sample)));
+                                .formatted(type, settings, way.title(), specimen, avro, json.get(specimen)));
                     }
                 });
             }

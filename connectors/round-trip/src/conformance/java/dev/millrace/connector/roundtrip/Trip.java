@@ -47,7 +47,7 @@ final class Trip {
      * @param field the schema in which the source has sent the first value
      * @param stored the column type or mapping in which the way has stored the first value
      */
-    record Report(Map<Sample, Outcome> outcomes, Schema field, String stored) {}
+    record Report(Map<Specimen, Outcome> outcomes, Schema field, String stored) {}
 
     private static final AtomicInteger TRIPS = new AtomicInteger();
 
@@ -55,34 +55,34 @@ final class Trip {
     private final Database home;
     private final ColumnType type;
     private final Map<String, String> sourceSettings;
-    private final List<Sample> samples;
+    private final List<Specimen> specimens;
     /** A sink may report from several threads. */
     private final Map<Integer, Outcome> refusals = new ConcurrentHashMap<>();
 
     private Schema field;
     private String stored;
 
-    private Trip(Database home, ColumnType type, Map<String, String> sourceSettings, List<Sample> samples) {
+    private Trip(Database home, ColumnType type, Map<String, String> sourceSettings, List<Specimen> specimens) {
         this.home = home;
         this.type = type;
         this.sourceSettings = sourceSettings;
-        this.samples = samples;
+        this.specimens = specimens;
     }
 
     /** Makes the trip. When a task fails, the values travel again in halves, until each failure has its value. */
-    static Report make(Database home, ColumnType type, Map<String, String> settings, List<Sample> samples, Way way)
+    static Report make(Database home, ColumnType type, Map<String, String> settings, List<Specimen> specimens, Way way)
             throws Exception {
-        Trip trip = new Trip(home, type, settings, samples);
+        Trip trip = new Trip(home, type, settings, specimens);
         try {
             return new Report(trip.over(way), trip.field, trip.stored);
         } catch (KafkaException failure) {
-            if (samples.size() == 1) {
-                return new Report(Map.of(samples.get(0), Outcome.refusal(failure)), trip.field, trip.stored);
+            if (specimens.size() == 1) {
+                return new Report(Map.of(specimens.get(0), Outcome.refusal(failure)), trip.field, trip.stored);
             }
-            int half = samples.size() / 2;
-            Report first = make(home, type, settings, samples.subList(0, half), way);
-            Report second = make(home, type, settings, samples.subList(half, samples.size()), way);
-            Map<Sample, Outcome> outcomes = new TreeMap<>(Comparator.comparingInt(Sample::id));
+            int half = specimens.size() / 2;
+            Report first = make(home, type, settings, specimens.subList(0, half), way);
+            Report second = make(home, type, settings, specimens.subList(half, specimens.size()), way);
+            Map<Specimen, Outcome> outcomes = new TreeMap<>(Comparator.comparingInt(Specimen::id));
             outcomes.putAll(first.outcomes());
             outcomes.putAll(second.outcomes());
             return new Report(outcomes, first.field(), first.stored());
@@ -96,7 +96,7 @@ final class Trip {
 
     /** Returns the number of values that have not been refused. */
     int travelling() {
-        return samples.size() - refusals.size();
+        return specimens.size() - refusals.size();
     }
 
     void storedAs(String type) {
@@ -187,7 +187,7 @@ final class Trip {
         }
     }
 
-    private Map<Sample, Outcome> over(Way way) throws Exception {
+    private Map<Specimen, Outcome> over(Way way) throws Exception {
         String origin = name + "_origin";
         String end = name + "_end";
         try (var jdbc = new LoggedWarnings(JdbcSinkConnector.class);
@@ -198,7 +198,7 @@ final class Trip {
                 var avro = new LoggedWarnings(AvroConverter.class)) {
             home.create(origin, type);
             home.create(end, type);
-            home.insert(origin, samples);
+            home.insert(origin, specimens);
             List<SourceRecord> records = readTable(home, origin);
             field = records.get(0).valueSchema().field(COLUMN).schema();
             writeTable(home, end, way.thereAndBack(this, records), way.format());
@@ -217,10 +217,10 @@ final class Trip {
         }
     }
 
-    private Map<Sample, Outcome> compare(Map<Integer, Object> sent, Map<Integer, Object> arrived, String warning) {
-        Map<Sample, Outcome> outcomes = new TreeMap<>(Comparator.comparingInt(Sample::id));
-        for (Sample sample : samples) {
-            int id = sample.id();
+    private Map<Specimen, Outcome> compare(Map<Integer, Object> sent, Map<Integer, Object> arrived, String warning) {
+        Map<Specimen, Outcome> outcomes = new TreeMap<>(Comparator.comparingInt(Specimen::id));
+        for (Specimen specimen : specimens) {
+            int id = specimen.id();
             String change = "%.80s became %.80s".formatted(sent.get(id), arrived.get(id));
             Outcome outcome;
             if (!arrived.containsKey(id)) {
@@ -234,7 +234,7 @@ final class Trip {
                         ? new Outcome(Result.WRONG, change)
                         : new Outcome(Result.WARNED, change + ": " + warning);
             }
-            outcomes.put(sample, outcome);
+            outcomes.put(specimen, outcome);
         }
         return outcomes;
     }

@@ -6,7 +6,7 @@ package dev.millrace.connector.roundtrip;
  * @param literal as SQL
  * @param isExtreme whether it is one of the listed extremes, and not a random value that the type usually has
  */
-record Sample(int id, String literal, boolean isExtreme) {
+record Specimen(int id, String literal, boolean isExtreme) {
 
     @Override
     public String toString() {
