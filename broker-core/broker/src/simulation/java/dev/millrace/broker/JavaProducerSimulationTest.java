@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.testing.Sample;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class JavaProducerSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("millrace.simulation.seeds", 25);
+    private static final int SEEDS = Integer.getInteger("millrace.simulation.seeds", Sample.isWhole() ? 25 : 12);
     private static final long FIRST_SEED = Long.getLong("millrace.simulation.seed", 0);
     private static final int TURNS = Integer.getInteger("millrace.simulation.turns", 1_500);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")
 @EnabledIfSystemProperty(named = OnKafka44.JARS, matches = ".+")
-@interface OnKafka44 {
+public @interface OnKafka44 {
 
     /** The property that names the folder with the jars of other releases. */
     String JARS = "millrace.kafka.jars";

@@ -9,6 +9,7 @@ import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.log.batch.AppendOrigin;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.producer.ProducerStatus;
+import dev.millrace.broker.simulation.SampledTries;
 import dev.millrace.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,6 +119,7 @@ class LogDirMoveCrashTest {
 
     @Property(seed = "1", tries = 500, shrinking = ShrinkingMode.OFF)
     @Tag("long")
+    @SampledTries(150)
     void neither_loses_nor_duplicates_records(@ForAll long seed) throws IOException {
         begin(seed);
         for (int step = 0; step < STEPS; step++) {

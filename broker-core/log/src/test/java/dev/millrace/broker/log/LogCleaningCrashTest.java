@@ -7,6 +7,7 @@ import dev.millrace.broker.log.compaction.OffsetMap;
 import dev.millrace.broker.log.config.CleaningLimits;
 import dev.millrace.broker.log.config.CompactionConfig;
 import dev.millrace.broker.log.directory.LogFileNames;
+import dev.millrace.broker.simulation.SampledTries;
 import dev.millrace.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,6 +95,7 @@ class LogCleaningCrashTest {
 
     @Property(seed = "2", tries = 1500, shrinking = ShrinkingMode.OFF)
     @Tag("long")
+    @SampledTries(400)
     void shows_the_last_committed_value_of_every_key(@ForAll long seed) throws IOException {
         compacted = begin(seed);
         for (int step = 0; step < STEPS; step++) {
@@ -253,6 +255,7 @@ class LogCleaningCrashTest {
     /** Crashes at each operation of a cleaning in turn, with and without a power failure. */
     @Property(seed = "2", tries = 12, shrinking = ShrinkingMode.OFF)
     @Tag("long")
+    @SampledTries(4)
     void is_correct_after_a_crash_at_any_point_of_a_cleaning(@ForAll long seed, @ForAll @IntRange(max = 1) int power)
             throws IOException {
         compacted = begin(seed);

@@ -14,6 +14,7 @@ import dev.millrace.broker.log.disk.LogCorruptException;
 import dev.millrace.broker.log.producer.ProducerStatus;
 import dev.millrace.broker.log.recovery.Checkpoint;
 import dev.millrace.broker.log.segment.LogSlice;
+import dev.millrace.broker.simulation.SampledTries;
 import dev.millrace.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -160,6 +161,7 @@ class PartitionLogCorruptionTest {
 
     @Property(seed = "2", tries = 3000)
     @Tag("long")
+    @SampledTries(750)
     void reads_return_no_corrupt_batch_and_skip_no_valid_one(@ForAll long seed, @ForAll boolean closed)
             throws IOException {
         Random random = new Random(seed);

@@ -8,6 +8,7 @@ import dev.millrace.broker.log.config.LogConfig;
 import dev.millrace.broker.log.disk.DiskFullException;
 import dev.millrace.broker.log.producer.ProducerStatus;
 import dev.millrace.broker.log.segment.LogSlice;
+import dev.millrace.broker.simulation.SampledTries;
 import dev.millrace.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -118,6 +119,7 @@ class PartitionLogCrashTest {
 
     @Property(seed = "2", shrinking = ShrinkingMode.BOUNDED)
     @Tag("long")
+    @SampledTries(250)
     void behaves_like_a_list(@ForAll long seed, @ForAll("steps") List<Step> steps) throws IOException {
         disk = new SimulatedDisk(seed);
         serial = 1000;

@@ -1,8 +1,10 @@
 package dev.millrace.streams.kafka.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.millrace.streams.kafka.test.QuietKafkaLog;
+import dev.millrace.testing.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the comparison of {@link RandomTopologiesTest}: its first seeds must notice an operator with a defect. */
 @ExtendWith(QuietKafkaLog.class)
@@ -21,29 +24,38 @@ class BrokenOperatorsTest {
     @TempDir
     Path folder;
 
+    static List<Arguments> defects() {
+        return Sample.of(
+                5,
+                List.of(
+                        arguments(Operator.MAP, "KStreamMap", Defect.DROPS_NULL_KEYS),
+                        arguments(Operator.FLAT_MAP, "KStreamFlatMap", Defect.LOSES_HEADERS),
+                        arguments(Operator.SPLIT, "KStreamBranch", Defect.DROPS_NULL_VALUES),
+                        arguments(Operator.TO_TABLE, "KTableSource", Defect.DROPS_OUT_OF_ORDER),
+                        arguments(Operator.COUNT, "KStreamAggregate", Defect.COUNTS_NULL_VALUES),
+                        arguments(Operator.REDUCE, "KStreamReduce", Defect.USES_STREAM_TIME),
+                        arguments(Operator.TIME_WINDOWS, "KStreamWindowAggregate", Defect.DROPS_OUT_OF_ORDER),
+                        arguments(Operator.SLIDING_WINDOWS, "KStreamSlidingWindowAggregate", Defect.DROPS_TIES),
+                        arguments(Operator.SESSIONS, "KStreamSessionWindowAggregate", Defect.USES_STREAM_TIME),
+                        arguments(Operator.SUPPRESS, "KTableSuppressProcessorSupplier", Defect.DROPS_TOMBSTONES),
+                        arguments(Operator.STREAM_JOIN, "KStreamKStreamJoinRightSide", Defect.DROPS_TIES),
+                        arguments(Operator.STREAM_LEFT_JOIN, "KStreamKStreamJoinLeftSide", Defect.DROPS_NULL_KEYS),
+                        arguments(Operator.STREAM_OUTER_JOIN, "KStreamJoinWindow", Defect.DROPS_OUT_OF_ORDER),
+                        arguments(Operator.LOOKUP, "KStreamKTableJoin", Defect.LOSES_HEADERS),
+                        arguments(Operator.GLOBAL_LOOKUP, "KStreamGlobalKTableJoin", Defect.DROPS_NULL_KEYS),
+                        arguments(Operator.TABLE_FILTER, "KTableFilter", Defect.DROPS_TOMBSTONES),
+                        arguments(Operator.TABLE_REDUCE, "KTableReduce", Defect.LOSES_OLD_VALUE),
+                        arguments(Operator.TABLE_JOIN, "KTableKTableInnerJoin", Defect.USES_STREAM_TIME),
+                        arguments(
+                                Operator.FOREIGN_KEY_JOIN, "SubscriptionSendProcessorSupplier", Defect.LOSES_OLD_VALUE),
+                        arguments(
+                                Operator.VERSIONED_TABLE,
+                                "KTableKTableOuterJoin",
+                                Defect.TAKES_OLD_VERSION_AS_LATEST)));
+    }
+
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            MAP,                KStreamMap,                        DROPS_NULL_KEYS
-            FLAT_MAP,           KStreamFlatMap,                    LOSES_HEADERS
-            SPLIT,              KStreamBranch,                     DROPS_NULL_VALUES
-            TO_TABLE,           KTableSource,                      DROPS_OUT_OF_ORDER
-            COUNT,              KStreamAggregate,                  COUNTS_NULL_VALUES
-            REDUCE,             KStreamReduce,                     USES_STREAM_TIME
-            TIME_WINDOWS,       KStreamWindowAggregate,            DROPS_OUT_OF_ORDER
-            SLIDING_WINDOWS,    KStreamSlidingWindowAggregate,     DROPS_TIES
-            SESSIONS,           KStreamSessionWindowAggregate,     USES_STREAM_TIME
-            SUPPRESS,           KTableSuppressProcessorSupplier,   DROPS_TOMBSTONES
-            STREAM_JOIN,        KStreamKStreamJoinRightSide,       DROPS_TIES
-            STREAM_LEFT_JOIN,   KStreamKStreamJoinLeftSide,        DROPS_NULL_KEYS
-            STREAM_OUTER_JOIN,  KStreamJoinWindow,                 DROPS_OUT_OF_ORDER
-            LOOKUP,             KStreamKTableJoin,                 LOSES_HEADERS
-            GLOBAL_LOOKUP,      KStreamGlobalKTableJoin,           DROPS_NULL_KEYS
-            TABLE_FILTER,       KTableFilter,                      DROPS_TOMBSTONES
-            TABLE_REDUCE,       KTableReduce,                      LOSES_OLD_VALUE
-            TABLE_JOIN,         KTableKTableInnerJoin,             USES_STREAM_TIME
-            FOREIGN_KEY_JOIN,   SubscriptionSendProcessorSupplier, LOSES_OLD_VALUE
-            VERSIONED_TABLE,    KTableKTableOuterJoin,             TAKES_OLD_VERSION_AS_LATEST
-            """)
+    @MethodSource("defects")
     void a_broken_operator_is_found(Operator operator, String supplier, Defect defect) {
         // The topologies of these seeds end with the operator.
         LongStream seeds = LongStream.range(0, 20).map(round -> round * Operator.values().length + operator.ordinal());

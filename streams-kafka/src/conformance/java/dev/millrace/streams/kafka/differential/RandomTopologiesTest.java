@@ -2,8 +2,10 @@ package dev.millrace.streams.kafka.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.streams.kafka.OnKafka44;
 import dev.millrace.streams.kafka.lowering.NativeSteps;
 import dev.millrace.streams.kafka.test.QuietKafkaLog;
+import dev.millrace.testing.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +30,14 @@ class RandomTopologiesTest {
 
     static LongStream seeds() {
         long first = Long.getLong("seed", 0);
-        return LongStream.range(first, first + Long.getLong("seeds", Operator.values().length));
+        LongStream seeds = LongStream.range(first, first + Long.getLong("seeds", Operator.values().length));
+        // The first run, with the project's own release of Kafka, has a seed for each operator.
+        boolean isSampled = System.getProperty(OnKafka44.JARS) != null && Long.getLong("seeds") == null;
+        return isSampled ? Sample.of(10, seeds.boxed().toList()).stream().mapToLong(Long::longValue) : seeds;
     }
 
     static LongStream fewerSeeds() {
-        return seeds().limit(Long.getLong("seeds", 8));
+        return seeds().limit(Long.getLong("seeds", Sample.isWhole() ? 8 : 4));
     }
 
     @ParameterizedTest(name = "seed {0}")

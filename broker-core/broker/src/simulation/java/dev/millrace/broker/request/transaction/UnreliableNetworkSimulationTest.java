@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.transaction;
 
+import dev.millrace.testing.Sample;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class UnreliableNetworkSimulationTest {
 
-    private static final int SEEDS = 120;
+    private static final int SEEDS = Sample.isWhole() ? 120 : 40;
     private static final int STEPS = 600;
     private static final int IDS = 3;
     private static final int PARTITIONS = 3;

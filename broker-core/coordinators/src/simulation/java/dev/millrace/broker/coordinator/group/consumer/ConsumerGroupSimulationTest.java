@@ -2,6 +2,7 @@ package dev.millrace.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.Sample;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,8 @@ final class ConsumerGroupSimulationTest {
     private static final int STEPS = 300;
 
     static LongStream seeds() {
-        return LongStream.concat(LongStream.rangeClosed(1, 20), LongStream.of(Long.getLong("groups.seed", 61)));
+        return LongStream.concat(
+                LongStream.rangeClosed(1, Sample.isWhole() ? 20 : 6), LongStream.of(Long.getLong("groups.seed", 61)));
     }
 
     @ParameterizedTest(name = "seed {0}")
