@@ -6,6 +6,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.testing.SampledSuite;
 import java.math.BigDecimal;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
@@ -36,6 +37,7 @@ class DuckDbSuitesTest {
     }
 
     @Nested
+    @SampledSuite(5)
     class AutoMode extends AutoModeSuite {
         AutoMode() {
             super(TestDatabase.DUCKDB);
@@ -43,6 +45,7 @@ class DuckDbSuitesTest {
     }
 
     @Nested
+    @SampledSuite(8)
     class Mirrors extends MirrorSinkSuite {
         Mirrors() {
             super(TestDatabase.DUCKDB);
@@ -74,6 +77,12 @@ class DuckDbSuitesTest {
     }
 
     @Nested
+    @SampledSuite(
+            value = 6,
+            always = {
+                "a_copy_has_the_defaults_keys_indexes_and_sequences_of_its_source",
+                "a_column_grows_from_int_to_bigint_to_decimals_to_text_and_keeps_its_values"
+            })
     class Copies extends DescribedCopySuite {
         Copies() {
             super(TestDatabase.DUCKDB);

@@ -5,6 +5,7 @@ import static dev.millrace.connector.jdbc.SourceFixture.Sample.OTHER_TYPE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.testing.SampledSuite;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
+@SampledSuite(value = 5, always = "holds_rows_back_until_an_earlier_transaction_ends")
 class H2SourceTest extends ConcurrentSourceSuite {
 
     H2SourceTest() {

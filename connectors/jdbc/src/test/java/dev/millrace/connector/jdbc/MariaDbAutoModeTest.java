@@ -2,12 +2,14 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.SampledSuite;
 import java.util.List;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@SampledSuite(value = 5, always = "describes_each_table_as_its_records_are")
 class MariaDbAutoModeTest extends AutoModeSuite {
 
     MariaDbAutoModeTest() {

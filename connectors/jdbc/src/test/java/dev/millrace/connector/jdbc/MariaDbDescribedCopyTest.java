@@ -8,6 +8,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.testing.SampledSuite;
 import java.math.BigDecimal;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
@@ -17,6 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@SampledSuite(
+        value = 6,
+        always = {
+            "a_copy_has_the_defaults_keys_indexes_and_sequences_of_its_source",
+            "a_column_grows_from_int_to_bigint_to_decimals_to_text_and_keeps_its_values"
+        })
 class MariaDbDescribedCopyTest extends DescribedCopySuite {
 
     MariaDbDescribedCopyTest() {

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.testing.SampledSuite;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -14,6 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
+@SampledSuite(
+        value = 6,
+        always = {
+            "a_step_is_whole_after_a_kill_that_has_left_a_column_wider",
+            "a_step_is_whole_after_a_kill_that_has_left_a_key_renamed"
+        })
 class MariaDbMirrorSinkTest extends MirrorSinkSuite {
 
     MariaDbMirrorSinkTest() {

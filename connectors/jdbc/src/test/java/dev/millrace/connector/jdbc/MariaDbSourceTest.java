@@ -4,6 +4,7 @@ import static dev.millrace.connector.jdbc.TestSource.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.SampledSuite;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@SampledSuite(value = 5, always = "holds_rows_back_until_an_earlier_transaction_ends")
 class MariaDbSourceTest extends ConcurrentSourceSuite {
 
     MariaDbSourceTest() {

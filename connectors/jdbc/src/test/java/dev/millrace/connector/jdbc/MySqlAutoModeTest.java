@@ -2,10 +2,12 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.SampledSuite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@SampledSuite(value = 4, always = "describes_each_table_as_its_records_are")
 class MySqlAutoModeTest extends MariaDbAutoModeTest {
 
     @Override

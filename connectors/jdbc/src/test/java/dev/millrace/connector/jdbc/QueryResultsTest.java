@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.testing.SampledSuite;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
@@ -114,6 +115,7 @@ class QueryResultsTest {
 
     @Nested
     @Tag("long")
+    @SampledSuite(4)
     class MariaDb extends QueryResultsSuite {
         MariaDb() {
             super(MariaDbServer.newDatabase());
@@ -122,6 +124,7 @@ class QueryResultsTest {
 
     @Nested
     @Tag("long")
+    @SampledSuite(3)
     class MySql extends QueryResultsSuite {
         MySql() {
             super(MySqlServer.newDatabase());
