@@ -18,7 +18,7 @@ public final class ChildProcess implements AutoCloseable {
         this.command = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        this.process = this.command.start();
+        this.process = ProcessStarts.start(this.command);
     }
 
     public static List<String> java(Class<?> main, String... arguments) {
@@ -39,7 +39,7 @@ public final class ChildProcess implements AutoCloseable {
     public void killAndStart() throws IOException {
         requireAlive();
         close();
-        process = command.start();
+        process = ProcessStarts.start(command);
     }
 
     public void setPaused(boolean wanted) throws IOException {

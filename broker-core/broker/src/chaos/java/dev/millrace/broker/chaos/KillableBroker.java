@@ -1,6 +1,7 @@
 package dev.millrace.broker.chaos;
 
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.ProcessStarts;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -108,8 +109,7 @@ final class KillableBroker implements AutoCloseable {
         BlockingQueue<String> answers = new LinkedBlockingQueue<>();
         measured = answers;
         try {
-            Process fresh =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process fresh = ProcessStarts.start(new ProcessBuilder(command).redirectErrorStream(true));
             process = fresh;
             reading = new Thread(() -> copyOutput(fresh, started, answers));
             reading.setDaemon(true);

@@ -1,6 +1,7 @@
 package dev.millrace.connector.files;
 
 import dev.millrace.testing.ChildProcess;
+import dev.millrace.testing.ProcessStarts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -37,9 +38,7 @@ final class WriterProcess {
                 ChildProcess.java(WriterProcess.class, format.name(), output.toString(), "" + end, "" + folders));
         command.add(command.indexOf("-cp"), "-Xmx96m");
         settings.forEach((name, value) -> command.addAll(List.of(name, value)));
-        return new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        return ProcessStarts.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
     }
 
     public static void main(String[] arguments) {

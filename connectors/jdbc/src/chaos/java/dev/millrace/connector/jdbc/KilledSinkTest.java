@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.ProcessStarts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ class KilledSinkTest {
     /** @return the last offset that was acknowledged */
     private static long writeAndKill(String url, int batch, int batchesBeforeKill, Random random)
             throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
+        Process process = ProcessStarts.start(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
@@ -88,8 +89,7 @@ class KilledSinkTest {
                         KilledWriter.class.getName(),
                         url,
                         String.valueOf(batch))
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
         long acknowledged = -1;
         try (BufferedReader output = process.inputReader()) {
             for (int i = 0; i < batchesBeforeKill; i++) {

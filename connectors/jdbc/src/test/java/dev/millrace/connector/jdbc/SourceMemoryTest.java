@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.ProcessStarts;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -11,14 +13,16 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reads tables that are larger than the heap, in a JVM that ends at the first lack of memory. */
 @Tag("long")
@@ -26,8 +30,14 @@ class SourceMemoryTest {
 
     private static final int TASKS = 12;
 
+    /** The drivers of the servers each have their own way to stream a result. */
+    static Stream<TestDatabase> databases() {
+        List<TestDatabase> embedded = List.of(TestDatabase.H2, TestDatabase.SQLITE, TestDatabase.DUCKDB);
+        return Stream.concat(Stream.of(TestDatabase.POSTGRESQL, TestDatabase.MARIADB), Sample.of(1, embedded).stream());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void stays_within_a_small_heap(TestDatabase kind, @TempDir Path folder) throws IOException {
         // H2's own compaction reads whole chunks, whose size follows from the heap of the JVM that has written them.
         String embedded = "jdbc:h2:" + folder + "/wide;CACHE_SIZE=1024;AUTO_COMPACT_FILL_RATE=0";
@@ -35,6 +45,7 @@ class SourceMemoryTest {
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void stays_within_a_small_heap_with_an_h2_server() throws IOException {
         try (H2Server server = H2Server.start()) {
             assertStaysWithinHeap(
@@ -48,7 +59,7 @@ class SourceMemoryTest {
             fill(database, kind, "books", IntStream.of(1, 1_400_000, 1_400_000, 1));
             fill(database, kind, "giants", IntStream.of(1, 2_000_000, 1));
         }
-        Process reader = new ProcessBuilder(
+        Process reader = ProcessStarts.start(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx32m",
                         "-XX:+UseSerialGC",
@@ -58,8 +69,7 @@ class SourceMemoryTest {
                         System.getProperty("java.class.path"),
                         SourceMemoryTest.class.getName(),
                         url)
-                .redirectErrorStream(true)
-                .start();
+                .redirectErrorStream(true));
         String output = new String(reader.getInputStream().readAllBytes(), UTF_8);
         assertThat(output)
                 .as(url)

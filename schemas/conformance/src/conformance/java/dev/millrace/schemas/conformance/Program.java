@@ -3,6 +3,7 @@ package dev.millrace.schemas.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.ProcessStarts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +26,7 @@ final class Program implements AutoCloseable {
 
     Program(Path folder, ProcessBuilder command) throws IOException {
         output = Files.createTempFile(folder, "output", ".txt");
-        process = command.redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        process = ProcessStarts.start(command.redirectErrorStream(true).redirectOutput(output.toFile()));
     }
 
     /** Starts {@code millrace} from the packaged modules, on ports that the system chooses. */

@@ -6,6 +6,7 @@ import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.RoleAcls;
 import dev.millrace.server.Main;
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.ProcessStarts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -103,10 +104,7 @@ final class FuzzedNode implements AutoCloseable {
         login().forEach((name, value) -> settings.add("connect." + name + "=" + value));
         Files.write(folder.resolve("server.properties"), settings);
         output = folder.resolve("output.txt");
-        process = launch(folder)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        process = ProcessStarts.start(launch(folder).redirectErrorStream(true).redirectOutput(output.toFile()));
     }
 
     private static String users() {

@@ -9,6 +9,7 @@ import dev.millrace.cli.run.RunOptions;
 import dev.millrace.server.Main;
 import dev.millrace.server.logging.Logs;
 import dev.millrace.testing.ChildProcess;
+import dev.millrace.testing.ProcessStarts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -64,11 +65,10 @@ class RunOperationsTest {
     }
 
     private Process start(String... arguments) throws IOException {
-        return new ProcessBuilder(ChildProcess.java(Main.class, arguments))
+        return ProcessStarts.start(new ProcessBuilder(ChildProcess.java(Main.class, arguments))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(arguments[0]).toFile())
-                .start();
+                .redirectOutput(folder.resolve(arguments[0]).toFile()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.connector.csv.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.ProcessStarts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class KilledSinkTest {
     }
 
     private Process start(long end, long seed) throws IOException {
-        return new ProcessBuilder(
+        return ProcessStarts.start(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
@@ -74,8 +75,7 @@ class KilledSinkTest {
                         folder.resolve("group").toString(),
                         String.valueOf(end),
                         String.valueOf(seed))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.INHERIT));
     }
 
     private static void killAfter(int batches, Process process) throws IOException, InterruptedException {

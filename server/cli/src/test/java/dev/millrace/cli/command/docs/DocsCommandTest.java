@@ -18,6 +18,7 @@ import dev.millrace.server.UserError;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.testing.ChildProcess;
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.ProcessStarts;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class DocsCommandTest {
         command.addAll(1, List.of("-Dmillrace.home=../..", "-Dmillrace.terminal=" + terminal));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(Map.of("BROWSER", "false", "MILLRACE_CACHE", folder.toString()));
-        Process process = builder.start();
+        Process process = ProcessStarts.start(builder);
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(status);
         return output.lines().toList();
