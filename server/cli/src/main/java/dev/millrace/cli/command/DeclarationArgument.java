@@ -21,12 +21,12 @@ public final class DeclarationArgument {
     }
 
     /** Returns the variables of a command that has no data folder of its own. */
-    public static Map<String, String> defaultDataDir() {
-        return Map.of("data.dir", Path.of("data").toAbsolutePath().toString());
+    public static Map<String, String> defaultDataDir(Invocation invocation) {
+        return Map.of("data.dir", invocation.path("data").toAbsolutePath().toString());
     }
 
     public static Path path(Invocation invocation) throws UsageException {
-        return Path.of(invocation.requiredArgument("PATH"));
+        return invocation.path(invocation.requiredArgument("PATH"));
     }
 
     /** Returns a reader with the variables of {@code --set} and further ones, such as {@code data.dir}. */

@@ -61,24 +61,30 @@ public final class DryRunOptions {
     /** Returns descriptions from the plugins of the options' worker. */
     public static Descriptions descriptions(Invocation invocation, Declaration declaration) throws UsageException {
         return descriptions(
+                invocation,
                 declaration,
                 worker(invocation, invocation.has("config") ? List.of() : List.of(PROVIDERS + "=" + RUN_PROVIDERS)));
     }
 
-    /** Returns descriptions from the program's own plugins and those in some folders, for a command without these options. */
-    public static Descriptions localDescriptions(List<String> pluginFolders, Declaration declaration) {
+    /** Returns descriptions from the program's own plugins and those of {@code --plugin-path}, for a command without the other options. */
+    public static Descriptions localDescriptions(Invocation invocation, Declaration declaration) {
         Map<String, String> settings = Map.of(
                 ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH,
-                String.join(",", pluginFolders),
+                String.join(",", invocation.values("plugin-path")),
                 PROVIDERS,
                 RUN_PROVIDERS);
         return descriptions(
-                declaration, MillraceServer.workerConfig(ServerConfig.of(settings, Map.of()), "127.0.0.1:0"));
+                invocation,
+                declaration,
+                MillraceServer.workerConfig(ServerConfig.of(settings, Map.of()), "127.0.0.1:0"));
     }
 
-    private static Descriptions descriptions(Declaration declaration, WorkerConfig worker) {
+    private static Descriptions descriptions(Invocation invocation, Declaration declaration, WorkerConfig worker) {
         return request -> WorkerDescriptions.ask(
-                worker, LocalPlugins.of(worker), request, RunDescriptions.offsetsOfRuns(declaration));
+                worker,
+                LocalPlugins.of(worker),
+                request,
+                RunDescriptions.offsetsOfRuns(declaration, invocation.workingFolder()));
     }
 
     /** Returns the ends of the options' worker. A command without these options has the program's own. */
@@ -106,7 +112,7 @@ public final class DryRunOptions {
     }
 
     private static WorkerConfig worker(Invocation invocation, List<String> defaults) throws UsageException {
-        Path file = invocation.value("config").map(Path::of).orElse(null);
+        Path file = invocation.value("config").map(invocation::path).orElse(null);
         List<String> overrides = new ArrayList<>(defaults);
         overrides.addAll(invocation.values("override"));
         ServerConfig server = ServerConfig.load(file, overrides);

@@ -22,12 +22,32 @@ public final class Invocation {
     private final CommandLine line;
     private final PrintWriter out;
     private final PrintWriter err;
+    private final Environment environment;
     private @Nullable LoginFile login;
 
     public Invocation(CommandLine line, PrintWriter out, PrintWriter err) {
+        this(line, out, err, Environment.ofProcess());
+    }
+
+    public Invocation(CommandLine line, PrintWriter out, PrintWriter err, Environment environment) {
         this.line = line;
         this.out = out;
         this.err = err;
+        this.environment = environment;
+    }
+
+    public Path workingFolder() {
+        return environment.folder();
+    }
+
+    /** Returns the path that an argument names. A relative one begins in the working folder. */
+    public Path path(String argument) {
+        return workingFolder().resolve(argument);
+    }
+
+    /** Returns the value of an environment variable. */
+    public Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.variables().get(name));
     }
 
     public PrintWriter out() {
@@ -108,9 +128,8 @@ public final class Invocation {
     public LoginFile login() throws UsageException {
         if (login == null) {
             login = value("command-config")
-                    .or(() -> Optional.ofNullable(System.getenv(LoginFile.VARIABLE))
-                            .filter(file -> !file.isEmpty()))
-                    .map(file -> LoginFile.read(Path.of(file)))
+                    .or(() -> variable(LoginFile.VARIABLE).filter(file -> !file.isEmpty()))
+                    .map(file -> LoginFile.read(path(file)))
                     .orElse(LoginFile.NONE);
             login.warning().ifPresent(warning -> progress("warning: " + warning));
         }

@@ -58,7 +58,7 @@ public final class RegistryOptions {
         return invocation
                 .value(OPTION)
                 .or(login::registryUrl)
-                .or(RestCommand::urlOfEnvironment)
+                .or(() -> RestCommand.urlOfEnvironment(invocation))
                 .or(login::url);
     }
 }

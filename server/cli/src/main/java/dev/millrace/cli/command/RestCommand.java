@@ -41,10 +41,10 @@ public abstract class RestCommand extends ResultCommand {
 
     /** Returns the address of the option, of the environment or of the login file. */
     public static Optional<String> namedUrl(Invocation invocation) throws UsageException {
-        return invocation.value("url").or(RestCommand::urlOfEnvironment).or(invocation.login()::url);
+        return invocation.value("url").or(() -> urlOfEnvironment(invocation)).or(invocation.login()::url);
     }
 
-    static Optional<String> urlOfEnvironment() {
-        return Optional.ofNullable(System.getenv("MILLRACE_URL"));
+    static Optional<String> urlOfEnvironment(Invocation invocation) {
+        return invocation.variable("MILLRACE_URL");
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.cli.main;
 
 import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Environment;
 import dev.millrace.cli.command.ErrorLine;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
@@ -33,10 +34,16 @@ public final class Millrace {
     private final CommandTree commands = Commands.tree();
     private final PrintWriter out;
     private final PrintWriter err;
+    private final Environment environment;
 
     public Millrace(PrintWriter out, PrintWriter err) {
+        this(out, err, Environment.ofProcess());
+    }
+
+    public Millrace(PrintWriter out, PrintWriter err, Environment environment) {
         this.out = out;
         this.err = err;
+        this.environment = environment;
     }
 
     /** Returns a command line that prints to standard output and standard error. */
@@ -120,7 +127,7 @@ public final class Millrace {
             out.println(VERSION);
             return 0;
         }
-        var invocation = new Invocation(line, out, err);
+        var invocation = new Invocation(line, out, err, environment);
         warnOfPasswords(invocation);
         if (command.arguments().isEmpty() && !invocation.arguments().isEmpty()) {
             throw new UsageException(

@@ -137,9 +137,11 @@ public final class RunDescriptions implements Descriptions {
     }
 
     /** Returns the stored topics of each source, for a pipeline whose runs have had the default data folder. */
-    public static Function<String, OffsetStorageReader> offsetsOfRuns(Declaration declared) {
+    public static Function<String, OffsetStorageReader> offsetsOfRuns(Declaration declared, Path workingFolder) {
         String name = declared.name();
-        return source -> (name == null ? Kept.empty() : read(DataDirectory.defaultFor(name, Map.of(), "", Set.of())))
+        return source -> (name == null
+                        ? Kept.empty()
+                        : read(workingFolder.resolve(DataDirectory.defaultFor(name, Map.of(), "", Set.of()))))
                 .offsetsOf(source);
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.cli.run;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
@@ -15,12 +16,11 @@ record RunFile(RunOptions options, PipelineFile file, Path data) {
         Path home = Path.of(System.getProperty("millrace.home", "."));
         PipelineFile file = PipelineFile.read(options.pipeline(), List.of(home.resolve("config/layouts")));
         String cluster = options.cluster() == null ? "" : options.cluster().bootstrapServers();
+        Path usual = DataDirectory.defaultFor(file.name(), options.settings(), cluster, options.only());
         return new RunFile(
                 options,
                 file,
-                options.data() != null
-                        ? options.data()
-                        : DataDirectory.defaultFor(file.name(), options.settings(), cluster, options.only()));
+                requireNonNullElse(options.data(), options.workingFolder().resolve(usual)));
     }
 
     /** Returns the pipeline with the values of its variables. */

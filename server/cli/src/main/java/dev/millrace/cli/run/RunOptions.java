@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param fresh whether to delete the data folder first
  * @param overrides settings of the embedded server and worker, {@code key=value}
  * @param only the connectors and jobs to run here, while others run elsewhere; empty for all
+ * @param workingFolder has the default data folder
  */
 public record RunOptions(
         Path pipeline,
@@ -27,9 +28,23 @@ public record RunOptions(
         @Nullable Path data,
         boolean fresh,
         List<String> overrides,
-        Set<String> only) {
+        Set<String> only,
+        Path workingFolder) {
 
     /** The overrides of a server that has no other clients, and must work beside another. */
     public static final List<String> FREE_PORTS =
             List.of("listeners=PLAINTEXT://127.0.0.1:0", "http.listeners=http://127.0.0.1:0");
+
+    /** Creates the options of a run in the working folder of the process. */
+    public RunOptions(
+            Path pipeline,
+            Map<String, String> settings,
+            @Nullable BrokerAccess cluster,
+            @Nullable Boolean untilDone,
+            @Nullable Path data,
+            boolean fresh,
+            List<String> overrides,
+            Set<String> only) {
+        this(pipeline, settings, cluster, untilDone, data, fresh, overrides, only, Path.of(""));
+    }
 }

@@ -14,7 +14,6 @@ import dev.millrace.server.UserError;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
@@ -62,7 +61,7 @@ abstract class ClusterCommand extends ResultCommand {
     }
 
     static LocalCluster local(Invocation invocation, Consumer<String> progress) throws UsageException {
-        return new LocalCluster(Path.of(invocation.value("data").orElse(FOLDER)), progress);
+        return new LocalCluster(invocation.path(invocation.value("data").orElse(FOLDER)), progress);
     }
 
     /** Returns the options that name any cluster. */

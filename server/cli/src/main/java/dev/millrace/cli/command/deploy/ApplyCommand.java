@@ -139,7 +139,7 @@ public final class ApplyCommand extends RestCommand {
                 ? Descriptions.NONE
                 : client.isMillrace()
                         ? new RemoteDescriptions(client, invocation.has("recompute"))
-                        : DryRunOptions.localDescriptions(List.of(), declaration);
+                        : DryRunOptions.localDescriptions(invocation, declaration);
         // Connector files need no plugins.
         Ends ends = declaration.pipeline() == null ? Ends.NONE : LocalPlugins.ends(List.of());
         return Planner.plan(declaration, ends, job -> client.isMillrace(), descriptions);

@@ -48,7 +48,7 @@ public final class ExportCommand extends RestCommand {
             JsonNode document = documents.values().iterator().next();
             return new Result(document, Export.text(document).lines().toList());
         }
-        List<String> files = Export.write(documents, Path.of(folder.get()), invocation.has("force")).stream()
+        List<String> files = Export.write(documents, invocation.path(folder.get()), invocation.has("force")).stream()
                 .map(Path::toString)
                 .toList();
         return new Result(Map.of("files", files), files.isEmpty() ? List.of("no connectors") : files);

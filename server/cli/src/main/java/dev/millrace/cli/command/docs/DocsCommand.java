@@ -58,7 +58,7 @@ public final class DocsCommand extends Command {
             throw new UserError(manual.index() + " is missing: unpack the whole package");
         }
         if (out.isPresent()) {
-            Path folder = Path.of(out.get());
+            Path folder = invocation.path(out.get());
             SiteFolder.write(manual.site(), folder);
             invocation.out().println("Wrote the manual: open " + folder.resolve("index.html"));
         } else {

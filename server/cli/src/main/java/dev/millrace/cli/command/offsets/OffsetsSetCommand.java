@@ -10,7 +10,6 @@ import dev.millrace.operations.offsets.OffsetDocument;
 import dev.millrace.operations.offsets.OffsetTarget;
 import dev.millrace.operations.offsets.PartitionChoice;
 import dev.millrace.pipeline.declaration.TextFile;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
@@ -49,7 +48,7 @@ public final class OffsetsSetCommand extends OffsetChangeCommand {
             if (!choice.isAll()) {
                 throw new UsageException("--file names its partitions: leave out --topic and --partition");
             }
-            return OffsetTarget.listed(OffsetDocument.parse(file.get(), TextFile.read(Path.of(file.get()))));
+            return OffsetTarget.listed(OffsetDocument.parse(file.get(), TextFile.read(invocation.path(file.get()))));
         }
         String place = invocation
                 .value("to")

@@ -101,9 +101,10 @@ public final class OperationSubject {
             }
             return false;
         }
-        Path path = Path.of(name);
-        boolean isFolder = Files.isRegularFile(path.resolve(PipelineFile.NAME));
-        if (ofRun.isPresent() || PATH.matcher(name).matches() || (isFolder && path.getNameCount() > 1)) {
+        boolean isFolder = Files.isRegularFile(invocation.path(name).resolve(PipelineFile.NAME));
+        if (ofRun.isPresent()
+                || PATH.matcher(name).matches()
+                || (isFolder && Path.of(name).getNameCount() > 1)) {
             return true;
         }
         if (!isFolder || !RunData.exists(runOptions(invocation, name))) {
@@ -139,14 +140,15 @@ public final class OperationSubject {
         List<String> overrides = new ArrayList<>(cluster == null ? RunOptions.FREE_PORTS : List.of());
         overrides.addAll(invocation.values("override"));
         return new RunOptions(
-                Path.of(path),
+                invocation.path(path),
                 invocation.assignments("set"),
                 cluster,
                 true,
-                invocation.value("data").map(Path::of).orElse(null),
+                invocation.value("data").map(invocation::path).orElse(null),
                 false,
                 overrides,
-                Set.of());
+                Set.of(),
+                invocation.workingFolder());
     }
 
     private static Result onRun(Invocation invocation, RunData data, OperationRequest request)

@@ -112,7 +112,7 @@ public final class CopyCommand extends Command {
                     .limits()
                     .forEach(limit -> invocation.progress("note: " + file.byArguments(Problem.of(Code.OTHER, limit))));
             if (save.isPresent()) {
-                save(pipeline, Path.of(save.get()), invocation);
+                save(pipeline, invocation.path(save.get()), invocation);
             }
             if (invocation.has("dry-run")) {
                 String yaml = pipeline.yaml();
@@ -184,7 +184,9 @@ public final class CopyCommand extends Command {
 
     private static int copy(GeneratedPipeline pipeline, TemporaryPipeline file, Invocation invocation)
             throws UsageException, IOException, InterruptedException {
-        Path data = Path.of(DataOptions.text(invocation, "data").orElse("data")).resolve(pipeline.name());
+        Path data = invocation
+                .path(DataOptions.text(invocation, "data").orElse("data"))
+                .resolve(pipeline.name());
         boolean isMirror = invocation.has("mirror");
         boolean fresh = invocation.has("fresh");
         List<String> overrides = new ArrayList<>(RunOptions.FREE_PORTS);

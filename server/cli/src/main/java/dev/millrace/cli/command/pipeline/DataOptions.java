@@ -13,7 +13,6 @@ import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,7 @@ final class DataOptions {
     }
 
     static Location location(String argument, Invocation invocation) throws UsageException {
-        return Location.of(argument, Path.of("").toAbsolutePath(), DryRunOptions.ends(invocation));
+        return Location.of(argument, invocation.workingFolder().toAbsolutePath(), DryRunOptions.ends(invocation));
     }
 
     static GeneratedPipeline.Input input(String argument, Invocation invocation) throws UsageException, IOException {

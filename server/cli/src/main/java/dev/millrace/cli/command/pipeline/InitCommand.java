@@ -32,8 +32,8 @@ public final class InitCommand extends ResultCommand {
 
     @Override
     protected Result run(Invocation invocation) throws UsageException {
-        Path folder =
-                Path.of(invocation.argument().filter(given -> !given.isEmpty()).orElse("."));
+        Path folder = invocation.path(
+                invocation.argument().filter(given -> !given.isEmpty()).orElse("."));
         List<String> files = example(folder, invocation).write().stream()
                 .map(file -> file.normalize().toString())
                 .toList();

@@ -62,13 +62,9 @@ public final class LintCommand extends ResultCommand {
         Plugins plugins = LocalPlugins.of(worker);
         Plan plan;
         try {
-            Declaration read = DeclarationArgument.reader(invocation, DeclarationArgument.defaultDataDir())
+            Declaration read = DeclarationArgument.reader(invocation, DeclarationArgument.defaultDataDir(invocation))
                     .read(DeclarationArgument.path(invocation));
-            plan = Planner.plan(
-                    read,
-                    plugins.ends(),
-                    job -> true,
-                    DryRunOptions.localDescriptions(invocation.values("plugin-path"), read));
+            plan = Planner.plan(read, plugins.ends(), job -> true, DryRunOptions.localDescriptions(invocation, read));
         } catch (PipelineException e) {
             return result(0, e.problems().stream().map(Finding::ofFileError).toList());
         }
@@ -80,7 +76,10 @@ public final class LintCommand extends ResultCommand {
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
         var check = new ConnectorCheck(
-                worker, plugins, new FoundTables(plan.ends())::clashes, RunDescriptions.offsetsOfRuns(declaration));
+                worker,
+                plugins,
+                new FoundTables(plan.ends())::clashes,
+                RunDescriptions.offsetsOfRuns(declaration, invocation.workingFolder()));
         List<Diagnostic> problems = check.lint(configs, deep::contains);
         Stream<Finding> settings = Stream.concat(problems.stream(), declaration.warnings().stream())
                 .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));

@@ -116,7 +116,7 @@ public final class PreviewCommand extends ResultCommand {
         if (Location.looksLikeData(argument, ends) || invocation.has("from-type")) {
             return true;
         }
-        Path path = Path.of(argument);
+        Path path = invocation.path(argument);
         if (Files.isDirectory(path)) {
             try (Stream<Path> files = Files.list(path)) {
                 List<String> names =
@@ -148,7 +148,7 @@ public final class PreviewCommand extends ResultCommand {
     }
 
     private static DeclaredConnector connector(Invocation invocation) throws UsageException {
-        var declaration = DeclarationArgument.read(invocation, DeclarationArgument.defaultDataDir());
+        var declaration = DeclarationArgument.read(invocation, DeclarationArgument.defaultDataDir(invocation));
         List<DeclaredConnector> all =
                 DryRunOptions.plan(invocation, declaration, false).connectors();
         if (all.isEmpty()) {

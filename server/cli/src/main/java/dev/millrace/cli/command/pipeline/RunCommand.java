@@ -20,7 +20,6 @@ import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import dev.millrace.server.logging.StopHook;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -189,13 +188,14 @@ public final class RunCommand extends Command {
         Set<String> only = new LinkedHashSet<>();
         invocation.values("only").forEach(names -> only.addAll(List.of(names.split(","))));
         return new RunOptions(
-                Path.of(pipeline),
+                invocation.path(pipeline),
                 invocation.assignments("set"),
                 BrokerOptions.access(invocation).orElse(null),
                 untilDone,
-                invocation.value("data").map(Path::of).orElse(null),
+                invocation.value("data").map(invocation::path).orElse(null),
                 invocation.has("fresh"),
                 invocation.values("override"),
-                only);
+                only,
+                invocation.workingFolder());
     }
 }

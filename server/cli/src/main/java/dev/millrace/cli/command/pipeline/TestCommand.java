@@ -36,7 +36,7 @@ public final class TestCommand extends ResultCommand {
     @Override
     protected Result run(Invocation invocation) throws UsageException {
         String argument = invocation.requiredArgument("PIPELINE");
-        Declaration declaration = DeclarationArgument.read(invocation, DeclarationArgument.defaultDataDir());
+        Declaration declaration = DeclarationArgument.read(invocation, DeclarationArgument.defaultDataDir(invocation));
         if (declaration.pipeline() == null) {
             throw new UserError(
                     "no pipeline at " + argument + ": expected a YAML file, or a folder with a " + PipelineFile.NAME);

@@ -68,7 +68,7 @@ public final class ProduceCommand extends ResultCommand {
         requireOneInput(invocation, arguments);
         String topic = arguments.get(0);
         Optional<Path> file =
-                invocation.value("file").filter(name -> !name.equals("-")).map(Path::of);
+                invocation.value("file").filter(name -> !name.equals("-")).map(invocation::path);
         var access = new TopicAccess(invocation);
         var drafts = new Drafts(invocation, access.keyFormat(), access.valueFormat());
         Partitions partitions =

@@ -8,7 +8,6 @@ import dev.millrace.operations.schemas.SchemaVersion;
 import dev.millrace.operations.schemas.Subjects;
 import dev.millrace.pipeline.declaration.TextFile;
 import dev.millrace.schemas.client.StoredSchema;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +50,7 @@ public final class SchemasRegisterCommand extends SchemasCommand {
                         .value("type")
                         .orElse(arguments.get(1).endsWith(".proto") ? "protobuf" : StoredSchema.AVRO)
                         .toUpperCase(Locale.ROOT),
-                TextFile.read(Path.of(arguments.get(1).equals("-") ? "/dev/stdin" : arguments.get(1))),
+                TextFile.read(invocation.path(arguments.get(1).equals("-") ? "/dev/stdin" : arguments.get(1))),
                 references(invocation));
         if (invocation.has("dry-run")) {
             List<String> conflicts = subjects.conflicts(subject, candidate);

@@ -37,7 +37,7 @@ abstract class SecureCommand extends ResultCommand {
 
     @Override
     protected final Result run(Invocation invocation) throws UsageException {
-        Path path = Path.of(invocation.value("folder").orElse(FOLDER));
+        Path path = invocation.path(invocation.value("folder").orElse(FOLDER));
         try {
             return run(invocation, new SecureFolder(path));
         } catch (IOException e) {

@@ -48,7 +48,7 @@ final class NewPassword {
     static Optional<Path> set(
             Invocation invocation, ClusterAccounts accounts, KafkaPrincipal user, List<ScramMechanism> mechanisms)
             throws UsageException, IOException {
-        Optional<Path> file = invocation.value(FILE).map(Path::of);
+        Optional<Path> file = invocation.value(FILE).map(invocation::path);
         String password = invocation.has(STDIN) ? fromInput() : file.isPresent() ? Passwords.generate() : typed();
         if (password.isEmpty()) {
             throw new UserError("the password is empty: choose another, or generate one with --" + FILE);
