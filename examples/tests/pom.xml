@@ -141,48 +141,6 @@
   </build>
 
   <profiles>
-    <!--
-      This workload alters a table each second, by the clock. A mirror that shares its cores with other tests falls ever further behind it,
-      so it runs after them.
-    -->
-    <profile>
-      <id>workload-alone</id>
-      <activation>
-        <property>
-          <name>!it.test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <configuration>
-                  <excludes>
-                    <exclude>**/MirrorWorkloadIT.java</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>alone</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/MirrorWorkloadIT.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- A build that skips the tests makes no test jars. -->
     <profile>
       <id>test-servers</id>

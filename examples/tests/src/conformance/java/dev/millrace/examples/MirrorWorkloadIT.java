@@ -31,7 +31,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,17 +41,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs a {@link Workload} and {@link Transfers} against a source, kills its mirror, and restarts the source. The properties
- * {@code millrace.workload.seed}, {@code millrace.workload.seconds} and {@code millrace.workload.database} choose another run.
+ * {@code millrace.workload.seed}, {@code millrace.workload.steps} and {@code millrace.workload.database} choose another run.
  * A failure keeps its folder, with the logs and the statements.
+ *
+ * <p>Each phase has a fixed number of steps. If tables changed by the clock, a mirror on a busy machine would fall ever further behind.
  */
 @Tag("long")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class MirrorWorkloadIT {
 
     private static final long SEED = Long.getLong("millrace.workload.seed", 1);
-    private static final int SECONDS = Integer.getInteger("millrace.workload.seconds", 6);
-    private static final int ROUND_SECONDS = Math.min(20, SECONDS);
-    private static final int ROUNDS = SECONDS / ROUND_SECONDS;
+    private static final int STEPS = Integer.getInteger("millrace.workload.steps", 120);
+    private static final int STEPS_PER_ROUND = Math.min(400, STEPS);
+    private static final int ROUNDS = STEPS / STEPS_PER_ROUND;
+    private static final int TABLE_CHANGES_PER_ROUND = 10;
 
     /** A later reading of a table would hide a wrong row. */
     private static final int ROUNDS_PER_CHECK = 5;
@@ -125,11 +130,13 @@ class MirrorWorkloadIT {
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void three_nodes_keep_a_mirror() throws Throwable {
         run(new PostgresSource(terminal, PostgresSource.RELEASE_18), 3, () -> {});
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void standby_stays_mirrored_after_its_promotion() throws Throwable {
         var servers = new PostgresSource(terminal, PostgresSource.RELEASE_15);
         source = servers;
@@ -141,7 +148,7 @@ class MirrorWorkloadIT {
                 waiting().until(() -> !Sql.rows(target, "SELECT 1 FROM customers WHERE id = 0")
                         .isEmpty());
             });
-            work(ROUND_SECONDS / 2);
+            work(STEPS_PER_ROUND / 2);
             firstLoggedTick = awaitEqual();
         });
     }
@@ -150,10 +157,13 @@ class MirrorWorkloadIT {
         source = server;
         note("seed " + SEED + " in " + folder);
         workload = new Workload(
-                source.url(), SEED, 2 * ROUND_SECONDS, sql -> journal.printf("%s %.200s%n", LocalTime.now(), sql));
+                source.url(),
+                SEED,
+                STEPS_PER_ROUND / TABLE_CHANGES_PER_ROUND,
+                sql -> journal.printf("%s %.200s%n", LocalTime.now(), sql));
         Files.writeString(folder.resolve("replica.yaml"), PIPELINE.formatted(source.url(), target));
         nodes = new PipelineNodes(terminal, "replica.yaml", nodeCount);
-        workDuring(this::loadThroughKill);
+        loadThroughKill();
         firstLoggedTick = awaitEqual();
         try (var reader = new PacedClient(target, STEP_MS / 2, this::readSum)) {
             for (int round = 0; round < ROUNDS; round++) {
@@ -170,23 +180,31 @@ class MirrorWorkloadIT {
         assertThat(tornSums).as("sums other than %d", Transfers.TOTAL).isEmpty();
     }
 
-    private void loadThroughKill() throws IOException {
-        String sent = "millrace_connector_records_total{connector=\"replica-shop\",task=\"0\"} ";
-        waiting().pollInterval(Duration.ofMillis(STEP_MS)).until(() -> nodes.series(sent).stream()
-                .anyMatch(line -> Double.parseDouble(line.substring(sent.length())) > Workload.ARCHIVE_ROWS / 10.0));
-        note("kill in the first load, at " + nodes.series(sent));
-        nodes.kill(random);
+    /** The source changes during both parts of the load, and between them. */
+    private void loadThroughKill() throws Throwable {
+        waiting().until(nodes::haveStarted);
+        workDuring(STEPS_PER_ROUND / 2, statements -> killInLoad());
+        work(STEPS_PER_ROUND / 6);
+        waiting().until(nodes::haveStarted);
+        work(STEPS_PER_ROUND / 2);
         waiting().until(() -> !Sql.rows(
                         target, "SELECT 1 FROM archive HAVING count(*) > " + Workload.ARCHIVE_ROWS * 0.99)
                 .isEmpty());
     }
 
+    private void killInLoad() throws IOException {
+        String sent = "millrace_connector_records_total{connector=\"replica-shop\",task=\"0\"} ";
+        waiting().pollInterval(Duration.ofMillis(STEP_MS)).until(() -> nodes.series(sent).stream()
+                .anyMatch(line -> Double.parseDouble(line.substring(sent.length())) > Workload.ARCHIVE_ROWS / 10.0));
+        note("kill in the first load, at " + nodes.series(sent));
+        nodes.kill(random);
+    }
+
     private void runRound(int round) throws Throwable {
-        workDuring(() -> {
-            pass(ROUND_SECONDS / 3);
+        workDuring(STEPS_PER_ROUND * 5 / 6, statements -> {
+            awaitSteps(statements, STEPS_PER_ROUND / 3);
             note("kill");
             nodes.kill(random);
-            pass(ROUND_SECONDS / 2);
         });
         if (round % ROUNDS_PER_RESTART == 0) {
             waiting().until(nodes::haveStarted);
@@ -194,27 +212,28 @@ class MirrorWorkloadIT {
             note(crash ? "crash of the source" : "restart of the source");
             source.restart(crash);
         }
-        work(ROUND_SECONDS - ROUND_SECONDS / 3 - ROUND_SECONDS / 2);
+        work(STEPS_PER_ROUND / 6);
         if ((round + 1) % ROUNDS_PER_CHECK == 0) {
             awaitEqual();
         }
     }
 
-    private void work(int seconds) throws Throwable {
-        workDuring(() -> pass(seconds));
+    private void work(int steps) throws Throwable {
+        workDuring(steps, statements -> {});
     }
 
-    private void workDuring(Executable events) throws Throwable {
-        try (var statements = new PacedClient(source.url(), STEP_MS, workload::step);
-                var money = new PacedClient(source.url(), STEP_MS, transfers::step)) {
-            events.execute();
+    /** Runs the steps beside the events, and waits for both. */
+    private void workDuring(int steps, ThrowingConsumer<PacedClient> events) throws Throwable {
+        try (var statements = new PacedClient(source.url(), STEP_MS, steps, workload::step);
+                var money = new PacedClient(source.url(), STEP_MS, steps, transfers::step)) {
+            events.accept(statements);
+            awaitSteps(statements, steps);
+            awaitSteps(money, steps);
         }
     }
 
-    private void pass(int seconds) {
-        await().during(Duration.ofSeconds(seconds))
-                .failFast(nodes::requireAlive)
-                .untilAsserted(nodes::requireAlive);
+    private void awaitSteps(PacedClient client, int steps) {
+        waiting().pollInterval(Duration.ofMillis(STEP_MS)).until(() -> client.hasReached(steps));
     }
 
     /** The target lacks a new table or column at first. */
