@@ -17,6 +17,7 @@ import org.jdbi.v3.core.statement.StatementException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
+@EnabledIf("dev.millrace.testing.Sample#isWhole")
 class KilledOperationsIT {
 
     private static final long SEED = Long.getLong("seed", 1);
