@@ -17,6 +17,7 @@ final class MillraceProcess implements AutoCloseable {
 
     private final Path output;
     private final List<String> arguments;
+    private final ProcessStarts starts = new ProcessStarts();
     private Process process;
 
     /**
@@ -40,6 +41,7 @@ final class MillraceProcess implements AutoCloseable {
         command.add("dev.millrace.server.Main");
         command.addAll(arguments);
         try {
+            starts.note(arguments.get(0));
             process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))

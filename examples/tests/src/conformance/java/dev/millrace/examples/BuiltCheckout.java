@@ -2,14 +2,10 @@ package dev.millrace.examples;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Gives Millrace in the test's process the folders of the checkout, as the launcher does. Later tests don't get them. */
-final class BuiltCheckout implements BeforeEachCallback, AfterEachCallback {
+/** The folders of the checkout, as the launcher gives them to Millrace. */
+final class BuiltCheckout {
 
     private static final List<String> PLUGIN_MODULES = List.of(
             "connectors/csv",
@@ -37,18 +33,5 @@ final class BuiltCheckout implements BeforeEachCallback, AfterEachCallback {
             "millrace.plugin.path",
             PLUGIN_PATH);
 
-    private final Properties before = new Properties();
-
-    @Override
-    public void beforeEach(ExtensionContext context) {
-        before.clear();
-        before.putAll(System.getProperties());
-        PROPERTIES.forEach(System::setProperty);
-    }
-
-    @Override
-    public void afterEach(ExtensionContext context) {
-        System.getProperties().keySet().retainAll(before.keySet());
-        System.getProperties().putAll(before);
-    }
+    private BuiltCheckout() {}
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the shipped pipelines that need no input, with the packaged plugins. */
 @Tag("long")
-@ExtendWith(BuiltCheckout.class)
+@ExtendWith(Installation.class)
 class FeedPipelinesIT {
 
     private final StringWriter output = new StringWriter();

@@ -48,12 +48,12 @@ class FirstStepsIT {
 
     @Test
     void the_first_pipeline_passes_its_tests_runs_and_is_deployed() throws IOException {
-        terminal.run("bin/millrace init 'my shop'");
+        terminal.launch("bin/millrace init 'my shop'");
         assertThat(Files.readAllLines(terminal.resolve("my shop/pipeline.yaml")))
                 .filteredOn(line -> !line.startsWith("#"))
                 .hasSizeLessThanOrEqualTo(10);
-        assertThat(terminal.run("bin/millrace test 'my shop'")).endsWith("tests: 2, failed: 0\n");
-        assertThat(terminal.run("bin/millrace run 'my shop'")).contains("Sales by country", "335.15");
+        assertThat(terminal.launch("bin/millrace test 'my shop'")).endsWith("tests: 2, failed: 0\n");
+        assertThat(terminal.launch("bin/millrace run 'my shop'")).contains("Sales by country", "335.15");
         assertThat(lines("my shop/report.db", SALES)).isEqualTo(TOTALS);
 
         Sql.on("jdbc:sqlite:" + terminal.resolve("my shop/report.db"))
@@ -62,7 +62,7 @@ class FirstStepsIT {
         Command server = terminal.start(
                 "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners=" + url);
         server.awaitOutput(url);
-        terminal.run("bin/millrace apply 'my shop' --url " + url);
+        terminal.launch("bin/millrace apply 'my shop' --url " + url);
         server.awaitResult(() -> assertThat(lines("my shop/report.db", SALES)).isEqualTo(TOTALS));
     }
 
@@ -70,7 +70,7 @@ class FirstStepsIT {
     void the_first_job_in_java_passes_its_tests() throws IOException {
         terminal.run("bin/millrace init shop --java");
 
-        assertThat(terminal.run("bin/millrace test shop")).endsWith("tests: 2, failed: 0\n");
+        assertThat(terminal.launch("bin/millrace test shop")).endsWith("tests: 2, failed: 0\n");
     }
 
     @Test
@@ -83,7 +83,7 @@ class FirstStepsIT {
 
         assertThat(terminal.run("bin/millrace preview shop.db --output json"))
                 .contains("{\"name\":\"id\",\"type\":\"int64\"}", "{\"id\":2,\"note\":null}");
-        terminal.run("bin/millrace copy shop.db out.csv --where 'value.id == 1'");
+        terminal.launch("bin/millrace copy shop.db out.csv --where 'value.id == 1'");
         assertThat(terminal.resolve("out.csv")).hasContent("id,note\n1,a\n1,a\n");
     }
 
@@ -101,8 +101,8 @@ class FirstStepsIT {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(version.resolve(name)));
             Files.writeString(version.resolve(name + ".sha256"), HexFormat.of().formatHex(digest));
         }
-        terminal.run("bin/millrace plugin install test:driver:1 --repository repository");
-        assertThat(terminal.run("bin/millrace plugin list"))
+        terminal.launch("bin/millrace plugin install test:driver:1 --repository repository");
+        assertThat(terminal.launch("bin/millrace plugin list"))
                 .contains("Installed from test:driver:1 in", "test.Driver", "CsvSourceConnector");
     }
 }

@@ -107,7 +107,10 @@ final class GuideReader {
     }
 
     private void assertPrints(String command, String expected) throws IOException {
-        String output = terminal.start(adapted(command)).output(expected.contains("--repair mends") ? 1 : 0);
+        // The nodes of a cluster need the launcher's environment.
+        String output = command.startsWith("millrace cluster start")
+                ? terminal.launch(adapted(command))
+                : terminal.run(expected.contains("--repair mends") ? 1 : 0, adapted(command));
         assertThat(stable(command, output)).as(command).isEqualTo(expected);
     }
 

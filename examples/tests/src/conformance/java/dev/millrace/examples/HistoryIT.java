@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares a history with an audit table that triggers fill at the source. */
@@ -24,7 +27,9 @@ class HistoryIT {
               past: {url: "jdbc:sqlite:past.db", history: true}
             """;
 
-    @TempDir
+    private static final int VERSIONS_UNDER_WAY_MAX = 100;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     private int counter;
@@ -42,6 +47,7 @@ class HistoryIT {
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void mariadb_has_them_too_although_its_log_tells_only_seconds() throws IOException {
         try (var terminal = new Terminal(folder);
                 var server = BinlogSource.mariaDb(terminal)) {
@@ -76,14 +82,22 @@ class HistoryIT {
         terminal.start(server).awaitOutput("millrace ready");
         awaitEqual(source);
 
-        Command reload = terminal.start("bin/millrace reload audit --yes --url " + worker);
+        var reload = CompletableFuture.supplyAsync(() -> InProcess.run(0, "reload audit --yes --url " + worker));
         await().until(() -> {
-            change(source);
-            return !reload.process().isAlive();
+            changeUnlessBehind(source);
+            return reload.isDone();
         });
-        assertThat(reload.output()).contains("send all rows of shop.stock again: done");
+        assertThat(reload.join()).contains("send all rows of shop.stock again: done");
         awaitEqual(source);
         assertThat(terminal.run("bin/millrace verify audit --url " + worker)).contains("audit has no difference");
+    }
+
+    /** A reload waits for each part to catch up. Without pauses, their backlogs would grow all the time on a busy machine. */
+    private void changeUnlessBehind(String source) {
+        String recent = "SELECT 1 FROM stock WHERE n > " + (counter - VERSIONS_UNDER_WAY_MAX) + " LIMIT 1";
+        if (!Sql.rows("jdbc:sqlite:" + folder.resolve("past.db"), recent).isEmpty()) {
+            change(source);
+        }
     }
 
     /** A negative value never leaves its transaction. */
@@ -157,7 +171,7 @@ class HistoryIT {
 
     @Test
     void recompute_keeps_the_unread_versions_of_a_view() throws IOException {
-        try (var terminal = new Terminal(folder)) {
+        try (var server = new LocalServer(folder)) {
             Files.writeString(folder.resolve("sums.yaml"), """
                     name: sums
                     sources: {stock: {path: stock.csv, key: id, mirror: true, follow: true, every: 1s}}
@@ -167,22 +181,18 @@ class HistoryIT {
                       past: {url: "jdbc:sqlite:past.db", from: total, history: true}
                     """);
             Files.writeString(folder.resolve("stock.csv"), "id,n\n1,1\n");
-            String worker = "http://127.0.0.1:" + FreePorts.next();
-            terminal.start("bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:" + FreePorts.next()
-                            + " --override http.listeners=" + worker)
-                    .awaitOutput("millrace ready");
-            terminal.run("bin/millrace apply sums.yaml --wait=0 --url " + worker);
+            server.run("apply --wait=0 " + folder.resolve("sums.yaml"));
             awaitTotals("past.db", "1");
-            terminal.run("bin/millrace stop sums-past --url " + worker);
+            server.run("stop sums-past");
             for (String total : List.of("2", "3")) {
                 Files.writeString(folder.resolve("stock.csv"), "id,n\n1," + total + "\n");
                 awaitTotals("now.db", total);
             }
 
-            String recompute = "bin/millrace recompute sums --yes --url " + worker;
-            assertThat(terminal.start(recompute).output(1)).contains("would lose the versions");
-            terminal.run("bin/millrace resume sums-past --url " + worker);
-            terminal.run(recompute);
+            String recompute = "recompute sums --yes";
+            assertThat(server.run(1, recompute)).contains("would lose the versions");
+            server.run("resume sums-past");
+            server.run(recompute);
 
             awaitTotals("past.db", "1", "2", "3");
         }

@@ -130,10 +130,7 @@ class JobResultsIT {
                             handle -> handle.execute(
                                     "CREATE TABLE \"hours\" (item varchar, since boolean, until timestamp, owner int NOT NULL, PRIMARY KEY (item, since, until))"));
 
-            Command lint = terminal.start("bin/millrace lint --deep shop");
-
-            assertThat(lint.process().onExit().join().exitValue()).isNotZero();
-            assertThat(lint.printed())
+            assertThat(terminal.run(1, "bin/millrace lint --deep shop"))
                     .contains(
                             "topic sales, field 'shop': Sale.shop has the type long, and its field is boolean",
                             "column 'SINCE' of table",

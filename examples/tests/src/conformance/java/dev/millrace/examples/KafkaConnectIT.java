@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connector.jdbc.PostgresServer;
-import dev.millrace.rows.schema.SchemaLanguage;
-import dev.millrace.rows.schema.SchemaLanguages;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.ChildProcess;
@@ -39,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each plugin of the package on Apache Kafka's Connect worker. Millrace is only its broker and schema registry. */
 @Tag("long")
-@ExtendWith(BuiltCheckout.class)
+@ExtendWith(Installation.class)
 class KafkaConnectIT {
 
     private static final Deque<AutoCloseable> STARTED = new ArrayDeque<>();
@@ -241,18 +238,7 @@ class KafkaConnectIT {
                 """);
     }
 
-    /** The registry is in this process, which has no bundled plugins. It keeps the languages once they are loaded. */
-    private static void loadSchemaLanguages() {
-        System.setProperty(Plugins.BUNDLED, BuiltCheckout.PLUGIN_PATH);
-        try {
-            SchemaLanguages.of(SchemaLanguage.PROTOBUF);
-        } finally {
-            System.clearProperty(Plugins.BUNDLED);
-        }
-    }
-
     private static void deployOtherFormats() throws IOException {
-        loadSchemaLanguages();
         String converters = """
                 key.converter=dev.millrace.schemas.formats.JsonSchemaConverter
                 key.converter.schema.registry.url=%1$s

@@ -92,8 +92,8 @@ final class KafkaWorker implements AutoCloseable {
 
     /** Adds DuckDB's driver and Iceberg's jars, as the manual tells users of Kafka Connect to do. */
     private Path unpackPlugins() throws Exception {
-        Path home = Files.createDirectory(folder.resolve("package"));
-        run("tar", "-xzf", Terminal.packageOfThisPlatform().toString(), "-C", home.toString(), "--strip-components=1");
+        Path home = folder.resolve("package");
+        Installation.unpackTo(home);
         Path driver = duckDbDriver();
         Files.copy(driver, home.resolve("plugins/millrace-connector-jdbc").resolve(driver.getFileName()));
         for (Path jar : icebergJars()) {

@@ -51,7 +51,7 @@ class LargeCopyIT {
                 other.rollback();
             }
 
-            terminal.run(copy);
+            terminal.launch(copy);
 
             assertThat(Sql.rows(target, "SELECT count(*)::int n, count(DISTINCT id)::int ids FROM notes"))
                     .isEqualTo(List.of(Map.of("n", ROWS, "ids", ROWS)));

@@ -71,7 +71,7 @@ class LibrariesIT {
 
     @Test
     void the_manual_links_to_the_javadoc_of_each_public_package() throws IOException {
-        terminal.run("bin/millrace docs --out site");
+        terminal.launch("bin/millrace docs --out site");
 
         assertThat(terminal.resolve("site/streams/libraries.html"))
                 .content()

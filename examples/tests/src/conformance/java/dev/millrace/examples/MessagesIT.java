@@ -56,7 +56,7 @@ class MessagesIT {
     }
 
     private static String failing(String arguments) throws IOException {
-        return terminal.run("bash -c '! bin/millrace " + arguments + "'");
+        return terminal.run(1, "bin/millrace " + arguments);
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.PostgresServer;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("long")
 class MirrorIT {
@@ -92,8 +93,13 @@ class MirrorIT {
         }
     }
 
+    /** The other tests of mirrors have Avro. */
+    static List<String> formats() {
+        return Sample.isWhole() ? List.of("avro", "json") : List.of("json");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"avro", "json"})
+    @MethodSource("formats")
     void filtered_copies_and_sums_follow_tables_with_and_without_a_key_through_a_kill(String format)
             throws IOException {
         try (var terminal = new Terminal(folder)) {
@@ -128,10 +134,7 @@ class MirrorIT {
             assertThat(terminal.run(copy + " --mirror")).contains("No changes");
 
             Files.writeString(export, "id,name\n4,pin\n3,was");
-            Command cut = terminal.start(copy + " --mirror");
-
-            assertThat(cut.process().onExit().join().exitValue()).isOne();
-            assertThat(cut.printed()).contains("items.csv ends within a line");
+            assertThat(terminal.run(1, copy + " --mirror")).contains("items.csv ends within a line");
             assertThat(rows("copy", "items", "SELECT name FROM %s ORDER BY id"))
                     .map(row -> row.get("name"))
                     .containsExactly("long bolt", "washer", "pin", "by hand");

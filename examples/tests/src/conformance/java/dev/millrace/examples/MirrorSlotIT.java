@@ -3,7 +3,6 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,28 +52,23 @@ class MirrorSlotIT {
     @Test
     void they_go_with_a_deleted_pipeline_or_a_line_tells_how_to_drop_them() throws IOException {
         try (var terminal = new Terminal(folder);
-                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
-            String worker = "http://127.0.0.1:" + FreePorts.next();
-            String url = " --url " + worker;
+                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15);
+                var millrace = new LocalServer(folder)) {
             prepare(server);
-            terminal.start("bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners="
-                            + worker)
-                    .awaitOutput("millrace ready");
-            terminal.run("bin/millrace apply replica.yaml --wait=0" + url);
+            millrace.run("apply --wait=0 " + folder.resolve("replica.yaml"));
             awaitOrders(1);
-            await().untilAsserted(() -> assertThat(terminal.run("bin/millrace describe replica" + url))
+            await().untilAsserted(() -> assertThat(millrace.run("describe replica"))
                     .contains("s behind its source, the database keeps")
                     .containsPattern("shop.orders +following"));
 
-            assertThat(terminal.run("bin/millrace delete replica" + url)).doesNotContain("warning");
+            assertThat(millrace.run("delete replica")).doesNotContain("warning");
             assertThat(kept(server)).isEmpty();
 
             Jdbi.create(server.url()).useHandle(shop -> shop.execute("INSERT INTO orders VALUES (2)"));
-            terminal.run("bin/millrace rollback replica --wait=0" + url);
+            millrace.run("rollback replica --wait=0");
             awaitOrders(2);
             server.close();
-            assertThat(terminal.run("bin/millrace delete replica" + url))
-                    .contains("pg_drop_replication_slot", "DROP PUBLICATION");
+            assertThat(millrace.run("delete replica")).contains("pg_drop_replication_slot", "DROP PUBLICATION");
         }
     }
 

@@ -16,10 +16,12 @@ import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Needs conda-forge's mongodb, as {@code .ci/run} installs it, and installs Debezium from the repositories in Maven's settings. */
 @Tag("long")
+@EnabledIf("dev.millrace.testing.Sample#isWhole")
 class MongoToTableIT {
 
     @TempDir
@@ -36,7 +38,7 @@ class MongoToTableIT {
                     .awaitOutput("Waiting for connections");
             mongo.getDatabase("admin").runCommand(new Document("replSetInitiate", new Document()));
             Readme readme = Readme.of(terminal.resolve("examples/mongodb-to-table"));
-            terminal.run(readme.command("bin/millrace plugin .*"));
+            terminal.launch(readme.command("bin/millrace plugin .*"));
             await().until(() -> mongo.getDatabase("admin")
                     .runCommand(new Document("hello", 1))
                     .getBoolean("isWritablePrimary"));

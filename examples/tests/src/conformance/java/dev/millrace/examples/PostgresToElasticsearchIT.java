@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests take the place of {@code psql} and {@code curl}. */
@@ -73,12 +74,13 @@ class PostgresToElasticsearchIT {
 
     /** Installs Debezium from the repositories in Maven's settings. */
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void debezium_as_a_plugin_gives_the_same_documents(@TempDir Path folder) throws Exception {
         try (EmbeddedPostgres postgres = startPostgres();
                 Handle shop = createShop(postgres);
                 var terminal = new Terminal(folder)) {
             Files.copy(Path.of("src/test/resources/debezium.yaml"), folder.resolve("debezium.yaml"));
-            terminal.run("bin/millrace plugin install io.debezium:debezium-connector-postgres:3.7.1.Final");
+            terminal.launch("bin/millrace plugin install io.debezium:debezium-connector-postgres:3.7.1.Final");
 
             followChanges(terminal, shop, "bin/millrace run debezium.yaml" + variables(postgres), "debezium");
         }

@@ -1,8 +1,8 @@
 package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,24 +112,22 @@ class QueriesIT {
     @Test
     void a_worker_that_runs_no_code_takes_a_changed_query_and_its_rollback_only_with_recompute() throws IOException {
         createShop();
-        String url = "http://127.0.0.1:" + FreePorts.next();
-        Command server = terminal.start("bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0"
-                + " --override connect.job.code.allow=never --override http.listeners=" + url);
-        server.awaitOutput(url);
-        terminal.export("MILLRACE_URL", url);
-        terminal.run("bin/millrace apply pipeline.yaml");
-        server.awaitResult(this::assertTargetEqualsTheDatabasesAnswer);
+        try (var server = new LocalServer(folder, Map.of("connect.job.code.allow", "never"))) {
+            String apply = "apply " + folder.resolve("pipeline.yaml");
+            server.run(apply);
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
 
-        views.put("amounts", "SELECT amount FROM orders WHERE amount > 1");
-        writeViews();
-        assertThat(terminal.start("bin/millrace apply pipeline.yaml").output(1)).contains("--recompute");
-        terminal.run("bin/millrace apply pipeline.yaml --recompute --yes");
-        server.awaitResult(this::assertTargetEqualsTheDatabasesAnswer);
+            views.put("amounts", "SELECT amount FROM orders WHERE amount > 1");
+            writeViews();
+            assertThat(server.run(1, apply)).contains("--recompute");
+            server.run(apply + " --recompute --yes");
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
 
-        views.putAll(VIEWS);
-        terminal.run("bin/millrace rollback shop --recompute --yes");
-        change();
-        server.awaitResult(this::assertTargetEqualsTheDatabasesAnswer);
+            views.putAll(VIEWS);
+            server.run("rollback shop --recompute --yes");
+            change();
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
+        }
     }
 
     @Test

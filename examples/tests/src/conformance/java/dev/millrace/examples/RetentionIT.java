@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.testing.FreePorts;
 import dev.millrace.testing.Patience;
 import java.io.File;
 import java.io.IOException;
@@ -23,13 +22,18 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operates pipelines on a server whose default retention is one second, so that some seconds stand for a month. */
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RetentionIT {
 
     private static final String DOUBLE = """
@@ -89,41 +93,57 @@ class RetentionIT {
     @TempDir
     static Path folder;
 
-    private static Terminal terminal;
-    private static Command server;
-    private static String url;
-    private static String brokers;
+    private static LocalServer server;
     private static Admin admin;
 
     @BeforeAll
-    static void startServer() throws IOException {
-        int port = FreePorts.firstOf(2);
-        terminal = new Terminal(folder);
-        server = terminal.start("bin/millrace server"
-                + Stream.of(
-                                "listeners=PLAINTEXT://127.0.0.1:" + port,
-                                "http.listeners=http://127.0.0.1:" + (port + 1),
-                                "log.retention.ms=1000",
-                                "log.retention.check.interval.ms=1000",
-                                "log.initial.task.delay.ms=0",
-                                "log.segment.delete.delay.ms=0",
-                                "group.initial.rebalance.delay.ms=0",
-                                "offsets.retention.minutes=1",
-                                "offsets.retention.check.interval.ms=1000",
-                                "offsets.topic.num.partitions=1",
-                                "transaction.state.log.num.partitions=1")
-                        .map(setting -> " --override " + setting)
-                        .collect(Collectors.joining()));
-        server.awaitOutput("millrace ready");
-        url = "http://127.0.0.1:" + (port + 1);
-        brokers = "127.0.0.1:" + port;
-        admin = Admin.create(Map.of("bootstrap.servers", brokers));
+    static void startServer() throws Exception {
+        server = new LocalServer(
+                folder,
+                Map.of(
+                        "log.retention.ms", "1000",
+                        "log.retention.check.interval.ms", "1000",
+                        "log.initial.task.delay.ms", "0",
+                        "log.segment.delete.delay.ms", "0",
+                        "offsets.retention.minutes", "1",
+                        "offsets.retention.check.interval.ms", "1000"));
+        admin = Admin.create(Map.of("bootstrap.servers", server.bootstrapServers()));
+        stopJobAndCommitForStranger();
+    }
+
+    /** Offsets expire after a minute at the earliest. That minute passes during the other tests. */
+    private static void stopJobAndCommitForStranger() throws Exception {
+        write("Sum/Sum.java", SUM);
+        write("sales.csv", "shop\na\na\n");
+        write("till.yaml", """
+                name: till
+                topics: {sales: {config: {retention.ms: -1}}}
+                sources: {sales: {path: sales.csv, follow: true}}
+                jobs: {sum: {source: Sum/Sum.java}}
+                sinks: {store: {url: "jdbc:sqlite:till.db"}}
+                """);
+        apply("till.yaml");
+        awaitRows("till.db", "SELECT sales AS row FROM sums", "2");
+
+        millrace("stop till-sum");
+        var sales = new TopicPartition("sales", 0);
+        admin.alterConsumerGroupOffsets("stranger", Map.of(sales, new OffsetAndMetadata(1)))
+                .all()
+                .get();
+    }
+
+    /** Idle parts cost CPU. Those of {@code till} stay for the last test. */
+    @AfterEach
+    void deleteParts() {
+        server.connectWorker().connectors().stream()
+                .filter(part -> !part.startsWith("till-"))
+                .forEach(server.connectWorker()::delete);
     }
 
     @AfterAll
-    static void stopServer() throws IOException {
+    static void stopServer() {
         admin.close();
-        terminal.close();
+        server.close();
     }
 
     @Test
@@ -149,8 +169,8 @@ class RetentionIT {
         millrace("resume web-report");
 
         awaitRows("web.db", "SELECT count(*) || ' ' || sum(id) AS row FROM doubled", "101 10100");
-        server.awaitResult(
-                () -> assertThat(bytesOf("clicks") + bytesOf("doubled")).isZero());
+        await().untilAsserted(
+                        () -> assertThat(bytesOf("clicks") + bytesOf("doubled")).isZero());
         millrace("restart web");
         assertThat(millrace("describe web")).doesNotContainIgnoringCase("lost");
     }
@@ -267,34 +287,18 @@ class RetentionIT {
         write("app.yaml", pipeline + "jobs: {late: {source: Taps/Twice.java}}\n");
         apply("app.yaml");
 
-        server.awaitResult(() -> assertThat(millrace("describe app"))
+        await().untilAsserted(() -> assertThat(millrace("describe app"))
                 .contains("Lost up to 7 records", "lost its beginning: up to " + (read + 7) + " records of taps")
                 .containsPattern("taps +app-store +incomplete")
                 .containsPattern("people +app-store +current"));
 
         millrace("restart app-store");
-        server.awaitResult(() -> assertThat(millrace("describe app")).containsPattern("taps +app-store +current"));
+        await().untilAsserted(() -> assertThat(millrace("describe app")).containsPattern("taps +app-store +current"));
     }
 
     @Test
+    @Order(Order.DEFAULT + 1)
     void a_stopped_job_keeps_its_offsets_and_says_when_they_are_gone() throws Exception {
-        write("Sum/Sum.java", SUM);
-        write("sales.csv", "shop\na\na\n");
-        write("till.yaml", """
-                name: till
-                topics: {sales: {config: {retention.ms: -1}}}
-                sources: {sales: {path: sales.csv, follow: true}}
-                jobs: {sum: {source: Sum/Sum.java}}
-                sinks: {store: {url: "jdbc:sqlite:till.db"}}
-                """);
-        apply("till.yaml");
-        awaitRows("till.db", "SELECT sales AS row FROM sums", "2");
-
-        millrace("stop till-sum");
-        var sales = new TopicPartition("sales", 0);
-        admin.alterConsumerGroupOffsets("stranger", Map.of(sales, new OffsetAndMetadata(1)))
-                .all()
-                .get();
         await().atMost(Patience.LIMIT.plusMinutes(1)).until(() -> admin.listConsumerGroupOffsets("stranger")
                 .partitionsToOffsetAndMetadata()
                 .get()
@@ -311,7 +315,7 @@ class RetentionIT {
                         admin.deleteConsumerGroups(List.of("till-sum")).all().get());
         millrace("resume till-sum");
 
-        server.awaitResult(() -> assertThat(millrace("describe till")).contains("may count records twice"));
+        await().untilAsserted(() -> assertThat(millrace("describe till")).contains("may count records twice"));
     }
 
     @Test
@@ -330,8 +334,8 @@ class RetentionIT {
                 .get("parts")
                 .topicId()
                 .toString();
-        server.awaitResult(() -> assertThat(
-                        InProcess.run(0, "tail connect-status --from-beginning --bootstrap-servers " + brokers))
+        await().untilAsserted(() -> assertThat(InProcess.run(
+                        0, "tail connect-status --from-beginning --bootstrap-servers " + server.bootstrapServers()))
                 .contains(id));
 
         admin.deleteTopics(List.of("parts")).all().get();
@@ -339,7 +343,7 @@ class RetentionIT {
         Files.writeString(folder.resolve("parts.csv"), "3\n", APPEND);
 
         await().ignoreExceptions().until(() -> offset("parts", OffsetSpec.latest()) > 0);
-        server.awaitResult(() -> assertThat(millrace("describe stock")).contains("Topic parts was deleted"));
+        await().untilAsserted(() -> assertThat(millrace("describe stock")).contains("Topic parts was deleted"));
         assertThat(apply("stock.yaml")).contains("reset offsets of stock-parts: done");
         awaitRows("stock.db", "SELECT count(*) AS row FROM parts", "3");
         assertThat(millrace("describe stock")).doesNotContain("Topic parts was deleted");
@@ -385,7 +389,7 @@ class RetentionIT {
     }
 
     private static String millrace(String command) {
-        return InProcess.run(0, command + " --url " + url);
+        return server.run(command);
     }
 
     private static void awaitRows(String database, String query, String... expected) {
@@ -414,7 +418,7 @@ class RetentionIT {
     }
 
     private static long bytesOf(String topic) {
-        return Stream.of(folder.resolve("data").resolve(topic + "-0").toFile().listFiles())
+        return Stream.of(folder.resolve("log").resolve(topic + "-0").toFile().listFiles())
                 .filter(file -> file.getName().contains(".log"))
                 .mapToLong(File::length)
                 .sum();

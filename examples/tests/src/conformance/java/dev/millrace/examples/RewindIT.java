@@ -13,8 +13,6 @@ import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.recompute.Recompute;
 import dev.millrace.pipeline.operate.reload.Reload;
-import dev.millrace.server.assembly.MillraceServer;
-import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.Patience;
 import dev.millrace.testing.Sample;
 import java.io.IOException;
@@ -50,7 +48,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,7 +131,7 @@ class RewindIT {
     static Path folder;
 
     private static Terminal terminal;
-    private static MillraceServer server;
+    private static LocalServer server;
     private static Admin admin;
 
     @BeforeAll
@@ -143,31 +140,7 @@ class RewindIT {
         Files.writeString(folder.resolve("Sales.java"), SALES);
         Files.writeString(folder.resolve("Count.java"), COUNT);
         String brokers = System.getProperty("bootstrap.servers");
-        server = MillraceServer.start(ServerConfig.of(
-                Map.of(
-                        "http.listeners",
-                        "http://127.0.0.1:0",
-                        "connect.plugin.path",
-                        terminal.pluginPathOfThisProcess(),
-                        "connect.job.state.dir",
-                        folder.resolve("state").toString(),
-                        "connect.offset.storage.partitions",
-                        "1",
-                        "connect.status.storage.partitions",
-                        "1"),
-                brokers != null
-                        ? Map.of("process.roles", "connect", "bootstrap.servers", brokers)
-                        : Map.of(
-                                "log.dirs",
-                                folder.resolve("log").toString(),
-                                "listeners",
-                                "PLAINTEXT://127.0.0.1:0",
-                                "group.initial.rebalance.delay.ms",
-                                "0",
-                                "offsets.topic.num.partitions",
-                                "1",
-                                "transaction.state.log.num.partitions",
-                                "1")));
+        server = new LocalServer(folder, brokers == null ? Map.of() : Map.of("bootstrap.servers", brokers));
         admin = server.connectWorker().worker().admin();
     }
 
@@ -183,7 +156,7 @@ class RewindIT {
     }
 
     private static String run(int status, String line) {
-        return InProcess.run(status, line + " --url " + server.httpAddress().orElseThrow());
+        return server.run(status, line);
     }
 
     private static Path declare(String name, String parts) throws IOException {
@@ -697,7 +670,6 @@ class RewindIT {
     }
 
     @Test
-    @ExtendWith(BuiltCheckout.class)
     void a_reader_sees_the_old_result_or_the_new_one() throws Exception {
         String target = PostgresServer.newDatabase();
         try (var postgres = new PostgresSource(terminal, PostgresSource.RELEASE_18);

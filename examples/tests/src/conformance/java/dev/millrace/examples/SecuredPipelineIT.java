@@ -55,7 +55,8 @@ class SecuredPipelineIT {
             server.awaitOutput("millrace ready");
             terminal.export("MILLRACE_COMMAND_CONFIG", admin.toString());
 
-            terminal.run("bin/millrace apply shop.yaml");
+            // Each command has a process, so that it hides only the secrets that it has learned itself.
+            terminal.launch("bin/millrace apply shop.yaml");
 
             server.awaitResult(() -> assertThat(terminal.resolve("rows/sales_by_country.csv"))
                     .content(UTF_8)
@@ -67,8 +68,8 @@ class SecuredPipelineIT {
                             Norway,3,124.97
                             United Kingdom,3,1000325.26
                             """));
-            assertThat(terminal.run("bin/millrace tail sales-by-country")).contains("1000325.26");
-            assertThat(terminal.run("bin/millrace preview shop.yaml --connector shop-report --records 1 --timeout "
+            assertThat(terminal.launch("bin/millrace tail sales-by-country")).contains("1000325.26");
+            assertThat(terminal.launch("bin/millrace preview shop.yaml --connector shop-report --records 1 --timeout "
                             + Patience.LIMIT.toSeconds()))
                     .contains("records: 1, dropped: 0, failed: 0");
             String arguments = server.process().info().commandLine().orElseThrow();

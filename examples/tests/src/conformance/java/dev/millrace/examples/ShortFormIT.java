@@ -85,9 +85,8 @@ class ShortFormIT {
         Files.writeString(folder.resolve("wrong.yaml"), MISTAKES);
         Files.writeString(folder.resolve("mine.csv"), "mine");
 
-        List<String> printed = terminal.run("bash -c '! bin/millrace lint --deep wrong.yaml'")
-                .lines()
-                .toList();
+        List<String> printed =
+                terminal.run(1, "bin/millrace lint --deep wrong.yaml").lines().toList();
 
         List<String> lines = MISTAKES.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
@@ -135,7 +134,8 @@ class ShortFormIT {
                   db: {url: "jdbc:postgresql://db/shop?password=s3cret", config: {query.masked: SELECT 's3cret'}}
                 """);
 
-        assertThat(terminal.run("bin/millrace explain secret.yaml --output json"))
+        // The test's JVM may know the secret from other tests.
+        assertThat(terminal.launch("bin/millrace explain secret.yaml --output json"))
                 .contains("[{\"name\":\"secret-db\",\"config\":{", "password=[hidden]")
                 .doesNotContain("s3cret");
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the unchanged pipeline file over whole files, and compares the result with the direct computation. */
-@ExtendWith(BuiltCheckout.class)
+@ExtendWith(Installation.class)
 class TrendingPipelineIT {
 
     private static final Path EXAMPLE = Checkout.ROOT.resolve("examples/twitter-trending");

@@ -62,7 +62,7 @@ final class TroubledPipeline implements AutoCloseable {
     }
 
     String millrace(String arguments, int status) throws IOException {
-        return terminal.start("bin/millrace " + named(arguments)).output(status);
+        return terminal.run(status, "bin/millrace " + named(arguments));
     }
 
     TroubledPipeline inSource(String... statements) {

@@ -326,7 +326,7 @@ class TroublesIT {
                 notify: {url: "http://127.0.0.1:%d/"}
                 """.formatted(hook.getAddress().getPort()));
 
-        assertThat(terminal.start("bin/millrace run once.yaml").output(1))
+        assertThat(terminal.run(1, "bin/millrace run once.yaml"))
                 .contains("check negative has 1 row: (item=1, count=-2)");
         assertThat(posts.keySet()).anyMatch(post -> post.contains("`check negative` is failing"));
     }

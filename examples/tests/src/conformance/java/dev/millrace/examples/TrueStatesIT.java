@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@ExtendWith(BuiltCheckout.class)
 class TrueStatesIT {
     private static final long SEED = Long.getLong("millrace.workload.seed", 1);
     private static final int KILLS = Sample.isWhole() ? 4 : 1;

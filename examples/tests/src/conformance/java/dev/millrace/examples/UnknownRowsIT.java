@@ -9,8 +9,6 @@ import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.verify.Verify;
-import dev.millrace.server.assembly.MillraceServer;
-import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +32,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies targets whose right rows are not all known. A repair must keep those, and status 0 needs a comparison. */
@@ -63,8 +60,7 @@ class UnknownRowsIT {
     @TempDir
     static Path folder;
 
-    private static Terminal terminal;
-    private static MillraceServer server;
+    private static LocalServer server;
     private static Admin admin;
     private static KafkaProducer<String, String> producer;
     private static int pipelines;
@@ -74,26 +70,10 @@ class UnknownRowsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        terminal = new Terminal(folder);
-        server = MillraceServer.start(ServerConfig.of(
-                Map.of(
-                        "http.listeners",
-                        "http://127.0.0.1:0",
-                        "listeners",
-                        "PLAINTEXT://127.0.0.1:0",
-                        "connect.plugin.path",
-                        terminal.pluginPathOfThisProcess(),
-                        "connect.job.state.dir",
-                        folder.resolve("state").toString(),
-                        "log.dirs",
-                        folder.resolve("log").toString(),
-                        "group.initial.rebalance.delay.ms",
-                        "0"),
-                Map.of()));
+        server = new LocalServer(folder);
         admin = server.connectWorker().worker().admin();
-        int port = admin.describeCluster().nodes().get().iterator().next().port();
         producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", "127.0.0.1:" + port), new StringSerializer(), new StringSerializer());
+                Map.of("bootstrap.servers", server.bootstrapServers()), new StringSerializer(), new StringSerializer());
     }
 
     @AfterEach
@@ -102,16 +82,13 @@ class UnknownRowsIT {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         producer.close();
         server.close();
-        terminal.close();
     }
 
     private String run(int status, String line) {
-        return InProcess.run(
-                status,
-                line.replace("NAME", name) + " --url " + server.httpAddress().orElseThrow());
+        return server.run(status, line.replace("NAME", name));
     }
 
     private void apply(String columns, String parts) throws IOException {
@@ -299,7 +276,6 @@ class UnknownRowsIT {
     }
 
     @Test
-    @ExtendWith(BuiltCheckout.class)
     void a_row_that_leaves_its_source_before_the_next_poll_is_not_missing() throws Exception {
         String source = "jdbc:sqlite:" + folder.resolve("queue.db");
         Sql.execute(source, "CREATE TABLE queue (id INT PRIMARY KEY)");
@@ -359,8 +335,7 @@ class UnknownRowsIT {
                 jobs: {sums: {sql: 'SELECT n % 1 AS id, sum(n) AS note FROM NAME GROUP BY 1'}}
                 sinks: {db: {url: 'jdbc:sqlite:NAME.db', config: {table.name.format: items}}}
                 """.replace("NAME", name));
-        terminal.run("bin/millrace apply sums.yaml --settle 0 --url "
-                + server.httpAddress().orElseThrow());
+        run(0, "apply --settle 0 " + folder.resolve("sums.yaml"));
         await().until(this::notes, List.of("3")::equals);
         assertThat(run(0, "verify NAME")).contains("no difference from its query", "no difference from its source");
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.PostgresServer;
-import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,8 +58,7 @@ class VerifyIT {
                 damage.getValue().doTo(damage.getKey());
             }
 
-            String found = terminal.start("bin/millrace verify shop.yaml" + Terminal.FREE_PORTS)
-                    .output(1);
+            String found = terminal.run(1, "bin/millrace verify shop.yaml" + Terminal.FREE_PORTS);
 
             damages.forEach((target, damage) -> damage.lines().forEach(line -> assertThat(found)
                     .containsPattern("(?m)^shop-" + target.kind() + ": .*items.*: " + line + "$")));
@@ -129,25 +127,20 @@ class VerifyIT {
                 sinks:
                   copy: {url: "%s"}
                 """.formatted(source.replace("user=postgres", "user=verifier"), target));
-        try (var terminal = new Terminal(folder)) {
-            // A run would end at the mirror's refusal.
-            String url = "http://127.0.0.1:" + FreePorts.next();
-            terminal.start("bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners="
-                            + url)
-                    .awaitOutput("millrace ready");
-            InProcess.run(0, "apply --wait 0 " + folder.resolve("shop.yaml") + " --url " + url);
+        // A run would end at the mirror's refusal.
+        try (var server = new LocalServer(folder)) {
+            server.run("apply --wait 0 " + folder.resolve("shop.yaml"));
             await().ignoreExceptions()
                     .until(() -> Sql.rows(target, "SELECT * FROM t").size() == 3);
             // A deletion arrives only after a whole comparison.
             Sql.execute(source, "DELETE FROM t WHERE id = 3");
             await().until(() -> Sql.rows(target, "SELECT * FROM t").size() == 2);
             Sql.execute(source, "ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY one ON t USING (id = 1)");
-            await().untilAsserted(() -> assertThat(InProcess.run(0, "describe shop --url " + url))
-                    .contains("row-level security now applies"));
+            await().untilAsserted(
+                            () -> assertThat(server.run("describe shop")).contains("row-level security now applies"));
 
             for (String command : List.of("verify shop --repair", "reload shop")) {
-                assertThat(InProcess.run(1, command + " --yes --url " + url))
-                        .contains("row-level security now applies to db.t");
+                assertThat(server.run(1, command + " --yes")).contains("row-level security now applies to db.t");
             }
             assertThat(Sql.rows(target, "SELECT * FROM t")).hasSize(2);
         }
