@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.job;
 
+import dev.millrace.rows.Lasting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,8 @@ public final class JobState implements AutoCloseable {
                 return thread;
             });
             long intervalMs = settings.cleanupDelayMs() / SWEEPS_PER_DELAY;
-            var unused = sweeper.scheduleWithFixedDelay(this::sweep, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+            var unused = sweeper.scheduleWithFixedDelay(
+                    new Lasting(this::sweep), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         }
     }
 
