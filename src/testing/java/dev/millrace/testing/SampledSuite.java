@@ -18,6 +18,8 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 /**
  * Marks a class that repeats a suite with a further database or store. It runs the tests that it declares itself, and a
  * {@link Sample} of those that it inherits. Another class must run the whole suite.
+ *
+ * <p>JUnit constructs the class also for a skipped test, so the suite must open its resources in {@code @BeforeEach}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

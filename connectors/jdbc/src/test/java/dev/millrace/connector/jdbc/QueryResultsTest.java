@@ -7,7 +7,6 @@ import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
-import dev.millrace.testing.SampledSuite;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
@@ -115,7 +114,6 @@ class QueryResultsTest {
 
     @Nested
     @Tag("long")
-    @SampledSuite(4)
     class MariaDb extends QueryResultsSuite {
         MariaDb() {
             super(MariaDbServer.newDatabase());
@@ -124,7 +122,6 @@ class QueryResultsTest {
 
     @Nested
     @Tag("long")
-    @SampledSuite(3)
     class MySql extends QueryResultsSuite {
         MySql() {
             super(MySqlServer.newDatabase());
