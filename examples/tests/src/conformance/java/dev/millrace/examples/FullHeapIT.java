@@ -67,7 +67,7 @@ class FullHeapIT {
                     .contains("out of memory", "MILLRACE_HEAP");
 
             terminal.export("MILLRACE_HEAP", "512m");
-            terminal.run("bin/millrace run pipeline.yaml");
+            terminal.launch("bin/millrace run pipeline.yaml");
         }
 
         List<Long> kept = Sql.on("jdbc:sqlite:" + folder.resolve("report.db"))
