@@ -16,15 +16,20 @@ public final class ProcessStarts {
 
     private ProcessStarts() {}
 
-    /** Starts a process. If it has a main class of Millrace, appends a line: the test's class, a tab, and that main class. */
+    /** Starts a process, and notes it if it has a main class of Millrace. */
     public static Process start(ProcessBuilder builder) throws IOException {
         Optional<String> main = builder.command().stream()
                 .filter(word -> word.startsWith("dev.millrace."))
                 .findFirst();
         if (main.isPresent()) {
-            Files.writeString(FILE, caller() + "\t" + main.get() + "\n", CREATE, APPEND);
+            note(main.get());
         }
         return builder.start();
+    }
+
+    /** Appends a line: the test's class, a tab, and the command. */
+    public static void note(String command) throws IOException {
+        Files.writeString(FILE, caller() + "\t" + command + "\n", CREATE, APPEND);
     }
 
     /** Returns the outermost of Millrace's classes on the stack. In a test's own thread, that is the test or its base class. */

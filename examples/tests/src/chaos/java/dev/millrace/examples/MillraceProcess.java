@@ -1,5 +1,6 @@
 package dev.millrace.examples;
 
+import dev.millrace.testing.ProcessStarts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ final class MillraceProcess implements AutoCloseable {
 
     private final Path output;
     private final List<String> arguments;
-    private final ProcessStarts starts = new ProcessStarts();
     private Process process;
 
     /**
@@ -41,7 +41,7 @@ final class MillraceProcess implements AutoCloseable {
         command.add("dev.millrace.server.Main");
         command.addAll(arguments);
         try {
-            starts.note(arguments.get(0));
+            ProcessStarts.note(arguments.get(0));
             process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))

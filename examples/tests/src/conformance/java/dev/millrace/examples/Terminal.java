@@ -3,6 +3,7 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.ProcessStarts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ final class Terminal implements AutoCloseable {
     private final Path folder;
     private final InProcess inProcess;
     private final Map<Path, FileTime> unpacked;
-    private final ProcessStarts starts = new ProcessStarts();
     private final List<Command> commands = new ArrayList<>();
     private final AtomicInteger logs = new AtomicInteger();
     private final Map<String, String> environment = new HashMap<>();
@@ -88,13 +88,13 @@ final class Terminal implements AutoCloseable {
         Matcher millrace = ANY_MILLRACE.matcher(line);
         if (millrace.find()) {
             Installation.once("trained", this::makeClassArchives);
-            starts.note(millrace.group(1));
+            ProcessStarts.note(millrace.group(1));
         }
         return inShell(withFreePorts(line));
     }
 
     private void makeClassArchives() throws IOException {
-        starts.note("--version");
+        ProcessStarts.note("--version");
         Command version = inShell("bin/millrace --version");
         await().atMost(TRAINING_LIMIT).until(() -> !version.process().isAlive());
         version.output();
