@@ -4,7 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the work of a thread that must outlive any failure, such as one that judges tables or notifies. If the work throws, it is logged and
+ * Runs the work of a thread that must outlive any failure, such as the threads that judge tables and notify. If the work throws, it is logged and
  * begins again. The pause comes before the log's line, which may itself fail while the heap is full. An interrupt ends the work.
  */
 public record Lasting(Work work, long pauseMs) implements Runnable {

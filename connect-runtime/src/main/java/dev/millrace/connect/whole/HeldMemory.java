@@ -24,7 +24,7 @@ public final class HeldMemory {
         used.addAndGet(bytes);
     }
 
-    /** Counts a sink that has got its first partition, or with -1 one that has lost its last. */
+    /** Counts a sink that has got its first partition, or with -1 a sink that has lost its last. */
     void addSinks(int difference) {
         sinks.addAndGet(difference);
     }

@@ -96,7 +96,7 @@ public final class MemoryAccount {
     /**
      * Has the largest operators spill if the memory is far beyond the allowance. Returns whether the memory was that full.
      *
-     * @param caller the operator that is about to receive a change. It alone may send results: an operator upstream of it could reach one that is in
+     * @param caller the operator that is about to receive a change. It alone may send results: those of another could reach a join in
      *     the middle of a change
      */
     public boolean relieve(@Nullable Operator caller) {

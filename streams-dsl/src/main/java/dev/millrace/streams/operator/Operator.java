@@ -91,7 +91,7 @@ public abstract class Operator {
     }
 
     /**
-     * Frees memory without a commit. The call may come from any operator of the thread, also from one that this one is sending to.
+     * Frees memory without a commit. Any operator of the thread may call it, even while this operator is sending to the caller.
      *
      * @param maySend whether the operator may send results early
      * @see MemoryAccount
