@@ -127,8 +127,9 @@ public final class WholeTransactions {
     }
 
     private void countAsSink() {
-        if (hasPartitions == (lanes.isEmpty() && stepped.partitions().isEmpty())) {
-            hasPartitions = !hasPartitions;
+        boolean hadPartitions = hasPartitions;
+        hasPartitions = !lanes.isEmpty() || !stepped.partitions().isEmpty();
+        if (hasPartitions != hadPartitions) {
             memory.addSinks(hasPartitions ? 1 : -1);
         }
     }

@@ -83,7 +83,7 @@ final class BatchAggregator {
         return heldBytes() > HELD_BYTES_MAX;
     }
 
-    /** Returns false, and counts no row, if the table can't hold the batch. */
+    /** Does the same as {@link #add(RelationBatch)}, and tells the account how much the table has grown. */
     boolean add(RelationBatch batch, MemoryAccount memory) {
         long bytesBefore = heldBytes();
         boolean isAdded = add(batch);
@@ -91,6 +91,7 @@ final class BatchAggregator {
         return isAdded;
     }
 
+    /** Returns false, and counts no row, if the table can't hold the batch. */
     boolean add(RelationBatch batch) {
         if (batch.size() == 0) {
             return true;
