@@ -52,12 +52,19 @@ public final class TestsOnlyBuilder implements Builder {
         }
         List<Callable<Object>> tests = new ArrayList<>();
         for (ProjectSegment build : builds) {
-            tests.add(Executors.callable(() -> modules.buildProject(
-                    build.getSession(), session, reactor, build.getProject(), build.getTaskSegment())));
+            if (isSelected(build.getProject(), session.getRequest().getSelectedProjects())) {
+                tests.add(Executors.callable(() -> modules.buildProject(
+                        build.getSession(), session, reactor, build.getProject(), build.getTaskSegment())));
+            }
         }
         // The topmost modules test the whole program and take longest. The small ones at the bottom fill the end.
         Collections.reverse(tests);
         runAll(tests, session.getRequest().getDegreeOfConcurrency());
+    }
+
+    /** The modules that {@code -am} adds to the folders of {@code -pl} only lend their jars. */
+    private static boolean isSelected(MavenProject project, List<String> folders) {
+        return folders.isEmpty() || folders.stream().anyMatch(project.getBasedir().toPath()::endsWith);
     }
 
     /** Names the files that the jar plugin has written as the module's artifacts, so that other modules resolve to them. */
