@@ -276,7 +276,7 @@ final class Supervisor implements StreamThread.Listener {
     /** Starts a thread, unless one with this number has not ended yet. */
     private void startThread(int number) {
         if (!closing() && !workers.containsKey(number)) {
-            var thread = new StreamThread(requireNonNull(engine), number, this);
+            var thread = StreamThread.create(requireNonNull(engine), number, this);
             var worker = new Thread(thread, StreamThread.name(settings, number));
             threads.put(number, thread);
             workers.put(number, worker);

@@ -110,6 +110,7 @@ class SmallMemoryTest implements Catalog, RowFormat {
         final QueryTasks tasks;
 
         Job(QueryPlan plan, MemoryBudget budget) {
+            MemoryBudget.Share share = budget.open(0);
             tasks = new QueryTasks(
                     QueryTopology.of(plan, SmallMemoryTest.this).plan(),
                     names().stream().map(table -> new TopicPartition(table, 0)).collect(toSet()),
@@ -122,7 +123,7 @@ class SmallMemoryTest implements Catalog, RowFormat {
                                 usedBytes.values().stream()
                                         .mapToLong(Long::longValue)
                                         .sum());
-                        return budget.allowance(this, used);
+                        return share.allowance(used);
                     },
                     (topic, partition, key, value, timestampMs, headers) -> onRecord(topic, key, value));
         }

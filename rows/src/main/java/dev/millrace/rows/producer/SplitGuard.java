@@ -96,7 +96,8 @@ public final class SplitGuard {
         return bytes > topic.limitBytes / 2;
     }
 
-    private static long sizeOf(ProducerRecord<byte[], byte[]> record) {
+    /** Returns the bytes of a record's key, value and headers. */
+    public static long sizeOf(ProducerRecord<byte[], byte[]> record) {
         long bytes = length(record.key()) + length(record.value());
         for (Header header : record.headers().toArray()) {
             bytes += 2 + header.key().length() + length(header.value());

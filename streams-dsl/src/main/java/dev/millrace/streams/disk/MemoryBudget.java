@@ -2,7 +2,8 @@ package dev.millrace.streams.disk;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,17 @@ public final class MemoryBudget {
 
     private static final int FETCH_BYTES_MIN = 64 << 10;
 
+    /** Kafka's default for the size of a request. */
+    private static final int UNSENT_BYTES_MIN = 1 << 20;
+
     private final long rowBytesMax;
     private final long totalBytes;
-    private final IdentityHashMap<Object, Long> rowBytesByThread = new IdentityHashMap<>();
+    private final List<Share> shares = new ArrayList<>();
     private final AtomicLong snapshotBytes = new AtomicLong();
     private @Nullable RocksOptions rocks;
     private @Nullable RecentKeys recentKeys;
     private int databases;
-    private int inputs;
+    private volatile long unsentBytesMax;
     private long filterBytes;
 
     public MemoryBudget(long totalBytes, long heapBytesMax) {
@@ -35,48 +39,82 @@ public final class MemoryBudget {
         this.rowBytesMax = Math.min(totalBytes / 2, heapBytesMax / 4);
     }
 
-    /**
-     * Notes the memory that a thread's rows take, and returns how much they may take. The largest users get equal shares of what the smaller ones
-     * leave. With 100 MB and two other threads that use 10 and 80, that is 45, and the second thread will learn that it has to shrink.
-     *
-     * @param thread any object that stands for the thread. It must report 0 at its end
-     */
-    public synchronized long allowance(Object thread, long usedBytes) {
-        rowBytesByThread.remove(thread);
-        long[] others = rowBytesByThread.values().stream()
-                .mapToLong(Long::longValue)
-                .sorted()
-                .toArray();
-        if (usedBytes > 0) {
-            rowBytesByThread.put(thread, usedBytes);
+    /** Gives a thread its share, which it must close at its end. */
+    public synchronized Share open(int inputTopics) {
+        var share = new Share(inputTopics);
+        shares.add(share);
+        divideUnsent();
+        return share;
+    }
+
+    private void divideUnsent() {
+        unsentBytesMax = Math.max(UNSENT_BYTES_MIN, rowBytesMax / 4 / Math.max(1, shares.size()));
+    }
+
+    /** Returns the least {@linkplain Share#allowance allowance} of a thread that uses any memory. */
+    public synchronized long rowBytesPerThread() {
+        long users = shares.stream().filter(share -> share.usedBytes > 0).count();
+        return rowBytesMax / Math.max(1, users);
+    }
+
+    /** The part of the budget that one thread may use for its rows, its consumers and its producer. Any thread. */
+    public final class Share implements AutoCloseable {
+        private final int inputTopics;
+        private final int fetchBytes;
+        private long usedBytes;
+
+        private Share(int inputTopics) {
+            this.inputTopics = inputTopics;
+            int allInputs = inputTopics
+                    + shares.stream().mapToInt(other -> other.inputTopics).sum();
+            this.fetchBytes = (int)
+                    Math.max(FETCH_BYTES_MIN, Math.min(FETCH_BYTES_MAX, rowBytesMax / 8 / Math.max(1, allInputs)));
         }
-        long left = rowBytesMax;
-        int sharing = others.length + 1;
-        for (long other : others) {
-            if (other < left / sharing) {
-                left -= other;
-                sharing--;
+
+        /**
+         * Notes the memory that the thread's rows take, and returns how much they may take. The largest users get equal shares of what the smaller
+         * ones leave. With 100 MB and two other threads that use 10 and 80, that is 45, and the second thread will learn that it has to shrink.
+         */
+        public long allowance(long usedBytes) {
+            synchronized (MemoryBudget.this) {
+                this.usedBytes = usedBytes;
+                long[] others = shares.stream()
+                        .filter(other -> !equals(other))
+                        .mapToLong(other -> other.usedBytes)
+                        .sorted()
+                        .toArray();
+                long left = rowBytesMax;
+                int sharing = others.length + 1;
+                for (long other : others) {
+                    if (other < left / sharing) {
+                        left -= other;
+                        sharing--;
+                    }
+                }
+                return left / sharing;
             }
         }
-        return left / sharing;
-    }
 
-    /** Returns the least {@link #allowance} of a thread that uses any memory. */
-    public synchronized long rowBytesPerThread() {
-        return rowBytesMax / Math.max(1, rowBytesByThread.size());
-    }
+        /**
+         * Returns how many bytes a consumer should fetch of each partition. It keeps a fetch for each partition, and its settings can't change later.
+         * So each share gets less than the one before, once all inputs take an eighth of the rows' memory.
+         */
+        public int fetchBytes() {
+            return fetchBytes;
+        }
 
-    /**
-     * Counts the input topics of a new consumer, and returns how many bytes it should fetch of each partition. A consumer keeps a fetch for each
-     * partition, and its settings can't change later. So each gets less than the one before, once all inputs take an eighth of the rows' memory.
-     */
-    public synchronized int addInputs(int topics) {
-        inputs += topics;
-        return (int) Math.max(FETCH_BYTES_MIN, Math.min(FETCH_BYTES_MAX, rowBytesMax / 8 / Math.max(1, inputs)));
-    }
+        /** Returns how many bytes the thread may give to its producer before it waits for the brokers. A producer never frees a buffer that it has used. */
+        public long unsentBytesMax() {
+            return unsentBytesMax;
+        }
 
-    public synchronized void removeInputs(int topics) {
-        inputs -= topics;
+        @Override
+        public void close() {
+            synchronized (MemoryBudget.this) {
+                shares.remove(this);
+                divideUnsent();
+            }
+        }
     }
 
     void addSnapshotBytes(long difference) {

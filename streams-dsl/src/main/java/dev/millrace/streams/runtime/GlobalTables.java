@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
@@ -33,6 +34,7 @@ final class GlobalTables implements GlobalState {
     private final SubTopology nodes;
     private final TaskBlueprint blueprint;
     private final Map<String, GlobalStore> shared;
+    private final MemoryBudget.Share memory;
     private final List<LocalGlobalTable> tables = new ArrayList<>();
 
     /** @param shared receives the stores by name, for the tasks */
@@ -41,6 +43,7 @@ final class GlobalTables implements GlobalState {
         this.nodes = blueprint.topics().plan().globalSubTopology();
         this.blueprint = blueprint;
         this.shared = shared;
+        this.memory = engine.state.budget().open(0);
     }
 
     @Override
@@ -99,7 +102,7 @@ final class GlobalTables implements GlobalState {
             table.advance(offsets, nowMs, engine.stateSettings.checkpointIntervalMs());
             memoryBytes += table.store.rows().memoryBytes();
         }
-        if (memoryBytes > engine.state.budget().allowance(this, memoryBytes)) {
+        if (memoryBytes > memory.allowance(memoryBytes)) {
             Collections.max(
                             tables,
                             Comparator.comparingLong(table -> table.store.rows().memoryBytes()))
@@ -115,6 +118,6 @@ final class GlobalTables implements GlobalState {
     @Override
     public void close() {
         tables.forEach(table -> Utils.closeQuietly(table, "global table " + table.store.name()));
-        engine.state.budget().allowance(this, 0);
+        memory.close();
     }
 }

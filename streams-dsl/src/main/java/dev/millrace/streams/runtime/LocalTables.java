@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.config.StateSettings;
+import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.process.Clock;
@@ -37,10 +38,9 @@ final class LocalTables {
     private long refreshedAtMs;
     private long cleanedAtMs;
 
-    LocalTables(StateDirectory directory, StateSettings settings, Clock clock) {
+    LocalTables(StateDirectory directory, MemoryBudget.Share share, StateSettings settings, Clock clock) {
         this.directory = directory;
-        this.memory =
-                new MemoryAccount(this::memoryBytes, used -> directory.budget().allowance(this, used));
+        this.memory = new MemoryAccount(this::memoryBytes, share::allowance);
         this.settings = settings;
         this.clock = clock;
         checkpointAtMs = clock.nowMs();

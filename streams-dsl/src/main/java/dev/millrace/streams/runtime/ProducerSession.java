@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Callback;
@@ -47,6 +48,7 @@ final class ProducerSession implements RecordCollector, Callback {
     private final TransactionTimeout timeout;
     private final FutureTimestamps futureTimestamps;
     private final SplitGuard guard;
+    private final LongSupplier unsentBytesMax;
     private final Counters counters;
     /** The failure that ends the session; mostly set by the producer's own thread. */
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
@@ -58,12 +60,16 @@ final class ProducerSession implements RecordCollector, Callback {
     private boolean inTransaction;
     private long sent;
 
+    /** The size of the records since the last wait for the brokers. */
+    private long unsentBytes;
+
     private ProducerSession(
             Producer<byte[], byte[]> producer,
             boolean exactlyOnce,
             TransactionTimeout timeout,
             FutureTimestamps futureTimestamps,
             SplitGuard guard,
+            LongSupplier unsentBytesMax,
             Counters counters) {
         this.producer = producer;
         this.batches = ClientInternals.areKnown() ? OpenBatches.of(producer) : null;
@@ -72,6 +78,7 @@ final class ProducerSession implements RecordCollector, Callback {
         this.timeout = timeout;
         this.futureTimestamps = futureTimestamps;
         this.guard = guard;
+        this.unsentBytesMax = unsentBytesMax;
         this.counters = counters;
     }
 
@@ -82,8 +89,10 @@ final class ProducerSession implements RecordCollector, Callback {
             TransactionTimeout timeout,
             FutureTimestamps futureTimestamps,
             SplitGuard guard,
+            LongSupplier unsentBytesMax,
             Counters counters) {
-        var session = new ProducerSession(producer, exactlyOnce, timeout, futureTimestamps, guard, counters);
+        var session =
+                new ProducerSession(producer, exactlyOnce, timeout, futureTimestamps, guard, unsentBytesMax, counters);
         if (session.exactlyOnce) {
             boolean ready = false;
             try {
@@ -157,9 +166,10 @@ final class ProducerSession implements RecordCollector, Callback {
     }
 
     private void send(Callback callback, ProducerRecord<byte[], byte[]> record) {
-        if (guard.needsFlushBefore(record)) {
+        if (guard.needsFlushBefore(record) || unsentBytes > unsentBytesMax.getAsLong()) {
             awaitSent();
         }
+        unsentBytes += SplitGuard.sizeOf(record);
         checkDelivered();
         try {
             begin();
@@ -263,12 +273,14 @@ final class ProducerSession implements RecordCollector, Callback {
         }
         inTransaction = false;
         sent = 0;
+        unsentBytes = 0;
     }
 
     /** Waits until the brokers have answered for all sent records. A commit finds the failures. */
     void awaitSent() {
         sendHeld();
         producer.flush();
+        unsentBytes = 0;
     }
 
     /** Waits until all sent records are acknowledged. */
@@ -283,6 +295,7 @@ final class ProducerSession implements RecordCollector, Callback {
         }
         checkDelivered();
         sent = 0;
+        unsentBytes = 0;
     }
 
     /** Closes the producer, which first delivers the sent records, such as dead letters, and aborts an open transaction. */

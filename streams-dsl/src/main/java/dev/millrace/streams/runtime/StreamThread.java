@@ -4,6 +4,7 @@ import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
@@ -82,7 +83,7 @@ public final class StreamThread implements Runnable {
 
     private final Engine engine;
     private final int number;
-    private final int inputs;
+    private final MemoryBudget.Share memory;
     private final Listener listener;
     private final Consumer<byte[], byte[]> consumer;
     private final @Nullable BlockCollector blocks;
@@ -124,7 +125,19 @@ public final class StreamThread implements Runnable {
      *
      * @param number the number of this thread in the application; a replacement has the number of the failed one
      */
-    public StreamThread(Engine engine, int number, Listener listener) {
+    public static StreamThread create(Engine engine, int number, Listener listener) {
+        MemoryBudget.Share memory =
+                engine.state.budget().open(engine.inputTopics().size());
+        try {
+            return new StreamThread(engine, number, memory, listener);
+        } catch (RuntimeException e) {
+            memory.close();
+            throw e;
+        }
+    }
+
+    private StreamThread(Engine engine, int number, MemoryBudget.Share memory, Listener listener) {
+        this.memory = memory;
         this.engine = engine;
         this.number = number;
         this.listener = listener;
@@ -136,9 +149,8 @@ public final class StreamThread implements Runnable {
                 ofStandbys == null ? engine.state::offsetSums : engine.state::changelogOffsetSums,
                 engine.clock::nowMs,
                 ofStandbys != null && engine.settings.exactlyOnce());
-        this.tables = new LocalTables(engine.state, engine.stateSettings, engine.clock);
-        this.inputs = engine.inputTopics().size();
-        int fetchBytes = engine.state.budget().addInputs(inputs);
+        this.tables = new LocalTables(engine.state, memory, engine.stateSettings, engine.clock);
+        int fetchBytes = memory.fetchBytes();
         this.consumer = engine.clients.mainConsumer(number, fetchBytes, membership, ofStandbys);
         // An application's subclass may change the records that it polls.
         this.blocks = consumer.getClass() == KafkaConsumer.class && ClientInternals.areKnown()
@@ -376,6 +388,7 @@ public final class StreamThread implements Runnable {
                     transactionTimeout,
                     engine.futureTimestamps,
                     new SplitGuard(topic -> SplitGuard.limitOf(admin, topic)),
+                    memory::unsentBytesMax,
                     engine.counters());
             session = open;
             if (abandoned) {
@@ -517,7 +530,7 @@ public final class StreamThread implements Runnable {
 
     /** Closes each client on its own, so that a failing one doesn't keep the others open. */
     private void closeClients() {
-        engine.state.budget().removeInputs(inputs);
+        memory.close();
         topics.close();
         tasks.close();
         if (standbys != null) {

@@ -86,10 +86,11 @@ class CommitterTest implements Clock {
                 engine.clients.transactionTimeout(this),
                 engine.futureTimestamps,
                 new SplitGuard(topic -> Integer.MAX_VALUE),
+                () -> Long.MAX_VALUE,
                 engine.counters());
 
         FrontEnd.TaskFactory factory = frontEnd.taskFactory("process", 1);
-        var tables = new LocalTables(engine.state, engine.stateSettings, this);
+        var tables = new LocalTables(engine.state, engine.state.budget().open(1), engine.stateSettings, this);
         var reset = new OffsetReset(consumer, topic -> "earliest", this::nowMs, engine.inputGaps());
         var changelogs = new ChangelogReader(engine, null, new MockConsumer<>("earliest"));
         tasks = new TaskSlots(engine, factory, consumer, reset, changelogs, tables);

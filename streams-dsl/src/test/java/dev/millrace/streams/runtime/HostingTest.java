@@ -39,15 +39,15 @@ class HostingTest {
     void the_share_of_an_application_follows_the_threads_of_the_others() {
         MemoryBudget sales = engine("sales", "p", Map.of()).state.budget();
         MemoryBudget fraud = engine("fraud", "p", Map.of()).state.budget();
-        var thread = new Object();
-        var other = new Object();
+        MemoryBudget.Share thread = sales.open(1);
+        MemoryBudget.Share other = fraud.open(1);
 
-        fraud.allowance(other, 30 * MIB);
-        assertThat(sales.allowance(thread, MIB)).isEqualTo(16 * MIB);
+        other.allowance(30 * MIB);
+        assertThat(thread.allowance(MIB)).isEqualTo(16 * MIB);
         assertThat(sales.rowBytesPerThread()).isEqualTo(16 * MIB);
 
-        fraud.allowance(other, 0);
-        assertThat(sales.allowance(thread, MIB)).isEqualTo(32 * MIB);
+        other.close();
+        assertThat(thread.allowance(MIB)).isEqualTo(32 * MIB);
         assertThat(sales.rowBytesPerThread()).isEqualTo(32 * MIB);
     }
 

@@ -51,10 +51,9 @@ class LocalTablesTest {
                 return nowMs;
             }
         };
+        var budget = new MemoryBudget(1 << 26, 1 << 26);
         tables = new LocalTables(
-                new StateDirectory(root, new MemoryBudget(1 << 26, 1 << 26)),
-                new StateSettings(1 << 26, INTERVAL_MS, 0),
-                clock);
+                new StateDirectory(root, budget), budget.open(1), new StateSettings(1 << 26, INTERVAL_MS, 0), clock);
     }
 
     private ByteTable reopen(String layout) {

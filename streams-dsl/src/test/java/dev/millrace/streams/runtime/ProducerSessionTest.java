@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class ProducerSessionTest {
 
     private static final ProducerRecord<byte[], byte[]> RECORD = new ProducerRecord<>("out", new byte[0]);
+    private static final int UNSENT_BYTES_MAX = 1_000;
 
     private final MockProducer<byte[], byte[]> producer =
             new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
@@ -38,7 +39,22 @@ class ProducerSessionTest {
                 timeout,
                 FutureTimestamps.UNCHANGED,
                 new SplitGuard(topic -> Integer.MAX_VALUE),
+                () -> UNSENT_BYTES_MAX,
                 new Counters());
+    }
+
+    @Test
+    void waits_for_the_brokers_each_time_its_share_of_the_memory_is_sent() {
+        ProducerSession session = open(true);
+        for (int i = 0; i < 8; i++) {
+            session.send("out", 0, null, new byte[400], 0, null);
+        }
+
+        int unanswered = 0;
+        while (producer.completeNext()) {
+            unanswered++;
+        }
+        assertThat(unanswered).isEqualTo(2);
     }
 
     @Test
@@ -104,6 +120,7 @@ class ProducerSessionTest {
                     timeout,
                     FutureTimestamps.UNCHANGED,
                     new SplitGuard(topic -> Integer.MAX_VALUE),
+                    () -> UNSENT_BYTES_MAX,
                     new Counters());
             session.send(RECORD, refusals::add);
             runningMs += workMs;

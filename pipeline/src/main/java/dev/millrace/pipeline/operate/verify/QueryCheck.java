@@ -150,7 +150,7 @@ final class QueryCheck {
         String folder = "verify-" + UUID.randomUUID();
         var directory = new StateDirectory(state.directory().resolve(folder), memory);
         List<AutoCloseable> opened = new ArrayList<>(List.of(state.use(folder, "")));
-        try {
+        try (MemoryBudget.Share share = memory.open(0)) {
             URLClassLoader classes =
                     JobClassLoader.of(code.isEmpty() ? List.of() : worker.code().resolve(code));
             opened.add(classes);
@@ -163,12 +163,7 @@ final class QueryCheck {
                 return storage;
             };
             var tasks = new QueryTasks(
-                    topology.plan(),
-                    inputs,
-                    FailureResponse.CONTINUE,
-                    storages,
-                    used -> memory.allowance(directory, used),
-                    output);
+                    topology.plan(), inputs, FailureResponse.CONTINUE, storages, share::allowance, output);
             long[] rows = {0};
             for (Table table : new QueryPlan(views, null, 1).tables()) {
                 topics.pulse().step("computing " + job.connector() + " from " + table.topic());
@@ -184,7 +179,6 @@ final class QueryCheck {
                 findings.note("its result leaves out " + Plural.of(tasks.badRows(), "bad row"));
             }
         } finally {
-            memory.allowance(directory, 0);
             opened.forEach(each -> Utils.closeQuietly(each, "a store of " + folder));
             state.drop(folder);
         }
