@@ -44,6 +44,7 @@ public final class ConnectWorker implements AutoCloseable {
 
     private final WorkerConfig config;
     private final @Nullable Plugins sharedPlugins;
+    private final InstantSource clock;
     private final RestExtensions restExtensions;
     private final Map<String, UnaryOperator<String>> peerServices = new ConcurrentHashMap<>();
     private volatile @Nullable RunningWorker running;
@@ -61,9 +62,19 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** @param sharedPlugins from {@link #discoverPlugins}, which the caller closes after the worker; null for its own */
     public ConnectWorker(WorkerConfig config, @Nullable Plugins sharedPlugins) {
+        this(config, sharedPlugins, InstantSource.system());
+    }
+
+    public ConnectWorker(WorkerConfig config, @Nullable Plugins sharedPlugins, InstantSource clock) {
         this.config = config;
         this.sharedPlugins = sharedPlugins;
+        this.clock = clock;
         this.restExtensions = new RestExtensions(config);
+    }
+
+    /** Returns the one clock by which the worker's troubles, verdicts and messages are timed. */
+    public InstantSource clock() {
+        return clock;
     }
 
     /**
@@ -81,8 +92,8 @@ public final class ConnectWorker implements AutoCloseable {
      * @throws ConnectException when the cluster is unavailable or the topics can't be used
      */
     public void start() {
-        RunningWorker started = RunningWorker.start(
-                config, sharedPlugins, held ? Hold.EVERYTHING : Hold.NOTHING, InstantSource.system());
+        RunningWorker started =
+                RunningWorker.start(config, sharedPlugins, held ? Hold.EVERYTHING : Hold.NOTHING, clock);
         started.storage().plan().listen(broadcast -> {
             if (broadcast instanceof Broadcast.LogLevel level) {
                 onLogLevel.accept(level);

@@ -8,7 +8,6 @@ import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.rows.Causes;
 import dev.millrace.rows.Lasting;
-import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -90,7 +89,7 @@ public final class Notifier implements AutoCloseable {
             boolean hasChanged = changed.getAndSet(false);
             if (sender == null
                     && !new Annotations(worker).values(Deployment.NOTIFY).isEmpty()) {
-                sender = new Sender(worker, InstantSource.system());
+                sender = new Sender(worker);
             }
             if (sender != null) {
                 sender.step(hasChanged);

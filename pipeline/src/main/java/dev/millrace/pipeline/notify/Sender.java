@@ -53,9 +53,9 @@ final class Sender {
     private long reloadMs;
     private long storageMs;
 
-    Sender(ConnectWorker worker, InstantSource clock) {
+    Sender(ConnectWorker worker) {
         this.worker = worker;
-        this.clock = clock;
+        this.clock = worker.clock();
         this.webhook = new Webhook(clock);
         this.stored = Outbox.stored(worker);
     }

@@ -9,7 +9,7 @@ public interface OperationContext {
     ConnectWorker worker();
 
     default InstantSource clock() {
-        return InstantSource.system();
+        return worker().clock();
     }
 
     /** Replaces the line that tells what is going on. It has no values of records. Throws when the operation is to end. */

@@ -66,7 +66,7 @@ public final class TableWatch implements AutoCloseable {
         try {
             letters.look();
             checks.look();
-            long nowMs = System.currentTimeMillis();
+            long nowMs = worker.clock().millis();
             if (nowMs - judgedMs >= FRESHNESS_MS) {
                 judgedMs = nowMs;
                 tellFreshness(worker.worker(), nowMs);

@@ -23,6 +23,9 @@ public final class VerdictsResource {
     @GET
     @Needs(HttpRole.LOOK)
     public List<PipelineVerdict> list() {
-        return Verdicts.of(worker.worker(), new Annotations(worker).deployments(), System.currentTimeMillis());
+        return Verdicts.of(
+                worker.worker(),
+                new Annotations(worker).deployments(),
+                worker.clock().millis());
     }
 }

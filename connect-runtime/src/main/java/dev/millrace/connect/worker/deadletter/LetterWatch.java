@@ -62,17 +62,17 @@ public final class LetterWatch {
         long failed = plan.tasks().stream()
                 .mapToLong(task -> activities.latest(WorkId.of(task)).flow().failedRecords())
                 .sum();
-        long startMs = System.currentTimeMillis();
+        long startMs = worker.clock().millis();
         if (!schedule.isDue(failed, startMs)) {
             return;
         }
         try {
             List<Problem> pending = count(worker, name);
             activities.onFindings(name, Code.DEAD_LETTERS, pending);
-            schedule.onCounted(!pending.isEmpty(), startMs, System.currentTimeMillis());
+            schedule.onCounted(!pending.isEmpty(), startMs, worker.clock().millis());
         } catch (RuntimeException e) { // The connector may lack the right to read its queue, or have been deleted.
             LOG.debug("Dead letters are not counted, will try again: connector={} error={}", name, e.toString());
-            schedule.onFailure(System.currentTimeMillis());
+            schedule.onFailure(worker.clock().millis());
             if (failed > 0
                     && activities.findings(name).stream().noneMatch(found -> found.code() == Code.DEAD_LETTERS)) {
                 activities.onFindings(

@@ -150,7 +150,11 @@ final class Inspection implements AutoCloseable {
             }
         }
         List<TableVerdict> verdicts = context.isLive()
-                ? Verdicts.tablesOf(worker.worker(), pipeline.deployment(), Map.of(), System.currentTimeMillis())
+                ? Verdicts.tablesOf(
+                        worker.worker(),
+                        pipeline.deployment(),
+                        Map.of(),
+                        worker.clock().millis())
                 : List.of();
         sinks.forEach(sink -> noteLostTables(sink, verdicts));
         // Between two runs, a difference may be only a change that the next run brings.

@@ -9,12 +9,14 @@ import com.sun.net.httpserver.HttpServer;
 import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.logging.Logs;
+import dev.millrace.testing.SkippingClock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -125,6 +127,26 @@ class NotifyTest {
             await().until(() -> events().contains("two failing"));
             assertThat(events()).containsExactly("one failing", "two failing");
             assertThat(paths).containsOnly("/s3cr3t");
+        }
+    }
+
+    @Test
+    void a_recovery_is_posted_when_it_has_lasted() throws IOException {
+        var clock = new SkippingClock();
+        try (var workers = TwoWorkers.start(folder, clock)) {
+            String at = " --url " + workers.first().httpAddress().orElseThrow();
+            Path file = Path.of(pipeline(url, "one"));
+            run(0, "apply --wait=0 " + file + at);
+            await().until(() -> events().contains("one failing"));
+
+            Files.writeString(file, Files.readString(file).replace("fail.in: start", "fail.in: nothing"));
+            run(0, "apply --wait=0 " + file + at);
+            await().pollInterval(Duration.ofMillis(500)).until(() -> {
+                clock.skip(Duration.ofSeconds(3));
+                return events().contains("one recovered");
+            });
+
+            assertThat(events()).containsExactly("one failing", "one recovered");
         }
     }
 

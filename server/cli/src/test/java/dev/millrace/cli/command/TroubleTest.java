@@ -6,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connect.health.HealthState;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.SkippingClock;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +63,7 @@ class TroubleTest {
 
     private static final CompletableFuture<Void> repaired = new CompletableFuture<>();
     private static final Set<Long> written = ConcurrentHashMap.newKeySet();
+    private static final SkippingClock clock = new SkippingClock();
     private static TwoWorkers workers;
     private static MillraceServer first;
     private static MillraceServer second;
@@ -136,7 +140,7 @@ class TroubleTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        workers = TwoWorkers.start(folder);
+        workers = TwoWorkers.start(folder, clock);
         first = workers.first();
         second = workers.second();
         String pipeline = PIPELINE.formatted(
@@ -166,6 +170,9 @@ class TroubleTest {
 
     @Test
     void each_worker_shows_each_trouble_until_its_records_pass() {
+        await().untilAsserted(
+                        () -> assertThat(run(first, "get")).contains("the total is too high", "no exchange rate"));
+        clock.skip(Duration.ofMillis(HealthState.STALL_MS));
         for (MillraceServer worker : List.of(first, second)) {
             await().untilAsserted(() -> assertThat(run(worker, "get"))
                     .containsPattern("rows +source +RUNNING")

@@ -10,6 +10,7 @@ import dev.millrace.server.config.ServerConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -17,12 +18,16 @@ import java.util.stream.Stream;
 record TwoWorkers(MillraceServer first, MillraceServer second) implements AutoCloseable {
 
     static TwoWorkers start(Path folder) {
+        return start(folder, InstantSource.system());
+    }
+
+    static TwoWorkers start(Path folder, InstantSource clock) {
         Map<String, String> common = Map.of(
                 "http.listeners", "http://127.0.0.1:0",
                 "connect.offset.storage.partitions", "1",
                 "connect.status.storage.partitions", "1",
                 "connect.plugin.discovery", "service_load");
-        var first = MillraceServer.start(ServerConfig.of(
+        var first = MillraceServer.assemble(ServerConfig.of(
                 common,
                 Map.of(
                         "log.dirs", folder.resolve("first").toString(),
@@ -30,7 +35,8 @@ record TwoWorkers(MillraceServer first, MillraceServer second) implements AutoCl
                         "group.initial.rebalance.delay.ms", "0",
                         "offsets.topic.num.partitions", "1",
                         "transaction.state.log.num.partitions", "1")));
-        var second = MillraceServer.start(ServerConfig.of(
+        first.startParts(null, clock);
+        var second = MillraceServer.assemble(ServerConfig.of(
                 common,
                 Map.of(
                         "process.roles",
@@ -41,6 +47,7 @@ record TwoWorkers(MillraceServer first, MillraceServer second) implements AutoCl
                         folder.resolve("second").toString(),
                         "bootstrap.servers",
                         first.bootstrapServers())));
+        second.startParts(null, clock);
         return new TwoWorkers(first, second);
     }
 

@@ -24,6 +24,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ class ConnectService {
     private @Nullable HttpListener listener;
     private @Nullable String schemaRegistryUrl;
     private @Nullable Plugins sharedPlugins;
+    private InstantSource clock = InstantSource.system();
     private boolean held;
     private volatile @Nullable Expiry expiry;
     private volatile @Nullable Notifier notifier;
@@ -72,9 +74,10 @@ class ConnectService {
         schemaRegistryUrl = registryUrl;
     }
 
-    /** Receives, before the start, the plugins that the process has loaded already. */
-    void share(@Nullable Plugins plugins) {
+    /** Receives, before the start, the plugins that the process has loaded already, and the worker's clock. */
+    void share(@Nullable Plugins plugins, InstantSource workerClock) {
         sharedPlugins = plugins;
+        clock = workerClock;
     }
 
     /** Has the worker start with these settings, and without its connectors. Called before the start. */
@@ -95,7 +98,7 @@ class ConnectService {
         WorkerConfig workerConfig = WorkerConfig.of(connect)
                 .with(exposure(bound))
                 .withRegistryTopic(RegistrySettings.of(settings).topic());
-        worker = new ConnectWorker(workerConfig, sharedPlugins);
+        worker = new ConnectWorker(workerConfig, sharedPlugins, clock);
         if (held) {
             worker.hold();
         }

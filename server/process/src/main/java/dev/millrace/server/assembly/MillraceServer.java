@@ -16,6 +16,7 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -87,8 +88,13 @@ public final class MillraceServer implements AutoCloseable {
      * @param plugins for the worker, which the caller closes after the server; null to let the worker find them
      */
     public void startParts(@Nullable Plugins plugins) {
+        startParts(plugins, InstantSource.system());
+    }
+
+    /** Starts the parts with another {@linkplain ConnectWorker#clock clock for the worker}. */
+    public void startParts(@Nullable Plugins plugins, InstantSource clock) {
         try {
-            container.select(ConnectService.class).get().share(plugins);
+            container.select(ConnectService.class).get().share(plugins, clock);
             container.getBeanManager().getEvent().fire(new Starting(onWait));
         } catch (RuntimeException | Error e) {
             close();
