@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param count of all of them
  */
 record Impact(Verdict verdict, Code code, List<String> tables, int count) {
+    /** A full heap stops all parts of its worker, while the verdicts blame only the first on each table's way. */
+    static final Impact OF_HEAP = new Impact(Verdict.STOPPED, Code.OUT_OF_MEMORY, List.of(), 0);
+
     private static final int TABLES_MAX = 10;
 
     /**

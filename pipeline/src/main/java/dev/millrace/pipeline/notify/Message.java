@@ -52,7 +52,10 @@ record Message(String text, String pipeline, List<Entry> events) {
             case FAILING -> code(event.part()) + fault(event.impact());
             case BEHIND -> code(event.part()) + " is falling behind";
             case RECOVERED -> code(event.part()) + " has recovered";
-            case RUN_FAILED -> "The run has failed, and its output has the cause";
+            case RUN_FAILED ->
+                event.impact() == null
+                        ? "The run has failed, and its output has the cause"
+                        : "The run has failed: it" + fault(event.impact());
         };
     }
 

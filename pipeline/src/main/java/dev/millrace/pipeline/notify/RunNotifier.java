@@ -3,6 +3,7 @@ package dev.millrace.pipeline.notify;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.WorkerHealth;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.verdict.TableVerdict;
@@ -107,7 +108,8 @@ public final class RunNotifier {
             }
         }
         if (failed) {
-            outbox = outbox.with(new Event(pipeline, Event.Kind.RUN_FAILED, clock.millis(), 0));
+            Impact cause = HeapWatch.OF_PROCESS.isExhausted() ? Impact.OF_HEAP : null;
+            outbox = outbox.with(new Event(pipeline, Event.Kind.RUN_FAILED, clock.millis(), 0, cause));
         }
         flush();
     }

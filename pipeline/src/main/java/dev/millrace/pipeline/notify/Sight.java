@@ -82,11 +82,8 @@ record Sight(State state, long backlog, @Nullable Impact impact) {
         return sights;
     }
 
-    /** A full heap stops all parts of its worker, while the verdicts blame only the first on each table's way. */
     private static @Nullable Impact ofHeap(@Nullable Trouble trouble) {
-        return trouble != null && trouble.problem().code() == Code.OUT_OF_MEMORY
-                ? new Impact(Verdict.STOPPED, Code.OUT_OF_MEMORY, List.of(), 0)
-                : null;
+        return trouble != null && trouble.problem().code() == Code.OUT_OF_MEMORY ? Impact.OF_HEAP : null;
     }
 
     private static Sight ofDisk(Code code) {

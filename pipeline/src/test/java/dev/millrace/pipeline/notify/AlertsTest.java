@@ -108,6 +108,17 @@ class AlertsTest {
     }
 
     @Test
+    void a_message_names_a_full_heap_and_its_remedy() {
+        List<Event> events = List.of(
+                new Event("views", Event.Kind.FAILING, 0, 0, Impact.OF_HEAP),
+                new Event("shop", Event.Kind.RUN_FAILED, 0, 0, Impact.OF_HEAP));
+
+        assertThat(Message.of("shop", events).text())
+                .contains("`views` is out of memory, and needs a larger `MILLRACE_HEAP`")
+                .contains("The run has failed: it is out of memory, and needs a larger `MILLRACE_HEAP`");
+    }
+
+    @Test
     void a_failing_check_does_not_hide_the_next() {
         Outbox posted = Outbox.EMPTY;
         List<String> told = new ArrayList<>();
