@@ -1,6 +1,7 @@
 package dev.millrace.server;
 
 import dev.millrace.cli.main.Millrace;
+import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.server.assembly.HeapDeadline;
 import dev.millrace.server.logging.StopHook;
 
@@ -12,7 +13,12 @@ public final class Main {
     public static void main(String[] arguments) {
         StopHook.keepLoggingOpen();
         try {
-            System.exit(Millrace.ofProcess().execute(arguments));
+            int status = Millrace.ofProcess().execute(arguments);
+            if (status != 0 && HeapWatch.OF_PROCESS.isExhausted()) {
+                System.err.close(); // The JVM reports each thread that dies now. The line that names the heap stays the
+                // last.
+            }
+            System.exit(status);
         } catch (OutOfMemoryError e) {
             HeapDeadline.haltNow(e);
         }

@@ -30,6 +30,7 @@ public final class ProcessHalt implements FatalErrorHandler {
 
     private static final String MESSAGE = "Halting the process after a fatal error: thread=";
     private static final int LINE_BYTES_MAX = 1024;
+    private static final int CAUSES_MAX = 32;
 
     /** The last line after an {@link OutOfMemoryError}. The log may go to a file, and no memory may be left to make a text. */
     private static final byte[] HEAP_LINE = ("millrace: out of memory with a heap of "
@@ -84,7 +85,7 @@ public final class ProcessHalt implements FatalErrorHandler {
         if (started.compareAndSet(false, true)) {
             reserved = null;
             prepareLine(owner, error);
-            isOutOfMemory = error instanceof OutOfMemoryError;
+            isOutOfMemory = isCausedByMemory(error);
             halting = true;
             LockSupport.unpark(deadline);
             try {
@@ -96,6 +97,15 @@ public final class ProcessHalt implements FatalErrorHandler {
         }
         // Another thread is halting the process. This one owns state too, so it must not continue.
         awaitHalt();
+    }
+
+    /** Reflection and class loading wrap the error. Allocates nothing. */
+    private static boolean isCausedByMemory(Throwable error) {
+        Throwable cause = error;
+        for (int depth = 0; cause != null && !(cause instanceof OutOfMemoryError) && depth < CAUSES_MAX; depth++) {
+            cause = cause.getCause();
+        }
+        return cause instanceof OutOfMemoryError;
     }
 
     private static void log(String owner, Throwable error) {
@@ -128,6 +138,15 @@ public final class ProcessHalt implements FatalErrorHandler {
         }
     }
 
+    /** Closes the stream too. Other threads go on reporting their errors while the JVM halts. */
+    private void printLast(byte[] text) {
+        try (err) {
+            err.write(text);
+        } catch (IOException | RuntimeException | Error e) {
+            // There is no other place to report to.
+        }
+    }
+
     /** Truncates long text. Characters outside ASCII are not preserved. */
     private int put(String text, int from) {
         int end = from;
@@ -154,7 +173,7 @@ public final class ProcessHalt implements FatalErrorHandler {
 
     private void halt() {
         if (isOutOfMemory) {
-            print(HEAP_LINE, HEAP_LINE.length);
+            printLast(HEAP_LINE);
         }
         halt.accept(STATUS);
         halted.countDown();

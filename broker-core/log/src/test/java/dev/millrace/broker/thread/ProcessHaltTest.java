@@ -65,6 +65,13 @@ class ProcessHaltTest {
     }
 
     @Test
+    void so_does_the_last_line_after_an_error_that_wraps_a_lack_of_memory() {
+        ProcessHalt halt = new ProcessHalt((owner, error) -> reported.add(owner), statuses::add, NEVER_MS, printed);
+        halt.onError("a loop", new InternalError(new OutOfMemoryError("Java heap space")));
+        assertThat(printed.toString(StandardCharsets.UTF_8)).endsWith("MILLRACE_HEAP\n");
+    }
+
+    @Test
     void halts_even_if_logging_blocks() throws Exception {
         CountDownLatch logUnblocked = new CountDownLatch(1);
         CompletableFuture<Integer> status = new CompletableFuture<>();
