@@ -64,6 +64,12 @@ class SmallMemoryTest implements Catalog, RowFormat {
         assertFit(IntStream.range(0, 50).mapToObj(job -> plan(job, job + 1)).toList());
     }
 
+    @Test
+    void so_do_few_groups_with_long_texts() {
+        assertFit(List.of(plan("SELECT customer, max(repeat('x', 10000) || (cents + fee)) AS note"
+                + " FROM orders o JOIN stores s ON s.id = o.store GROUP BY customer")));
+    }
+
     private void assertFit(List<QueryPlan> plans) {
         List<Map<List<Object>, List<Object>>> expected = run(plans, Integer.MAX_VALUE);
         assertThat(expected).allSatisfy(rows -> assertThat(rows.size()).isGreaterThanOrEqualTo(ORDERS / 2));
@@ -100,6 +106,10 @@ class SmallMemoryTest implements Catalog, RowFormat {
                 .mapToObj(view -> "CREATE VIEW v" + view + " AS "
                         + QUERIES.get(view % QUERIES.size()).formatted(view) + ";")
                 .collect(joining("\n"));
+        return plan(views);
+    }
+
+    private QueryPlan plan(String views) {
         return QueryPlans.of(new CalcitePlanner().plan(views, "result", this), name -> name, null, 1);
     }
 

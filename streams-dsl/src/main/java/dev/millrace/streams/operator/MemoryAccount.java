@@ -100,7 +100,7 @@ public final class MemoryAccount {
      *     the middle of a change
      */
     public boolean relieve(@Nullable Operator caller) {
-        if (awaitsSenders && caller != null && caller.heldBytes() > smallBytes()) {
+        if (awaitsSenders && caller != null && caller.spillableBytes(true) > smallBytes()) {
             caller.spill(true);
         }
         if (!isMeasurementDue() || measureExcess() <= allowedBytes / 4) {

@@ -51,39 +51,43 @@ final class Group extends StoreEntry {
         return group;
     }
 
-    /** Adds copies of a value to a count, a sum or an extreme, or removes them. */
-    void add(int at, AggregateCall call, Object value, long weight) {
-        if (call.isExtreme()) {
-            addToExtreme(at, call.kind() == Kind.MAX, value, weight);
-        }
+    /** Adds copies of a value to a count, a sum or an extreme, or removes them. Returns by how many bytes the group has grown. */
+    long add(int at, AggregateCall call, Object value, long weight) {
+        long growth = call.isExtreme() ? addToExtreme(at, call.kind() == Kind.MAX, value, weight) : 0;
         counts[at] += weight;
         if (call.kind() == Kind.SUM && weight != 0) {
             setSum(at, Sums.add(values[at], value, weight));
         }
+        return growth;
     }
 
-    void merge(AggregateCall[] calls, Group part) {
+    /** Returns by how many bytes the group has grown. */
+    long merge(AggregateCall[] calls, Group part) {
+        long growth = 0;
         rows += part.rows;
         for (int at = 0; at < calls.length; at++) {
             long count = part.counts[at];
             Object value = part.settled(at);
             if (value != null && calls[at].isExtreme()) {
-                addToExtreme(at, calls[at].kind() == Kind.MAX, value, count);
+                growth += addToExtreme(at, calls[at].kind() == Kind.MAX, value, count);
             }
             counts[at] += count;
             if (value != null && calls[at].kind() == Kind.SUM) {
                 setSum(at, Sums.merge(values[at], value));
             }
         }
+        return growth;
     }
 
-    private void addToExtreme(int at, boolean greatest, Object value, long weight) {
+    private long addToExtreme(int at, boolean greatest, Object value, long weight) {
         Object best = values[at];
         if (best == null
                 ? counts[at] == 0
                 : (greatest ? SortKeys.compare(value, best) : SortKeys.compare(best, value)) >= 0) {
             values[at] = weight > 0 ? value : null;
+            return HeapSizes.ofContents(values[at]) - HeapSizes.ofContents(best);
         }
+        return 0;
     }
 
     /** Keeps a sum whose count is 0, unless the sum is 0 too: an update leaves such a sum in a part of a group. */

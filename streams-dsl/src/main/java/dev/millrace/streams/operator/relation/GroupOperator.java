@@ -70,7 +70,7 @@ final class GroupOperator extends StatefulOperator {
             for (int at = 0; at < calls.length; at++) {
                 Object value = calls[at].valueOf(row);
                 if (value != null) {
-                    group.add(at, calls[at], value, addToBags(group, at, deadlineMs, value, weight));
+                    store.grow(group, group.add(at, calls[at], value, addToBags(group, at, deadlineMs, value, weight)));
                 }
             }
         }
@@ -93,13 +93,13 @@ final class GroupOperator extends StatefulOperator {
     private void mergeBatched(Group part) {
         Group group = open(requireNonNull(part.columns), allColumns, RowStore.NO_DEADLINE);
         group.timestampMs = Math.max(group.timestampMs, part.timestampMs);
-        group.merge(calls, part);
+        store.grow(group, group.merge(calls, part));
         store.onChanged(group);
     }
 
     private void merge(Group group, @Nullable Object[] row) {
         Group part = Group.of(calls.length, row);
-        group.merge(calls, part);
+        store.grow(group, group.merge(calls, part));
         for (int at = 0; at < calls.length; at++) {
             if (calls[at].keepsScales(step.retracts()) && part.counts[at] != 0) {
                 addScale(group, at, RowStore.NO_DEADLINE, requireNonNull(part.values[at]), part.counts[at]);

@@ -1,6 +1,8 @@
 package dev.millrace.streams.operator.relation;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates the heap that pending rows take, in bytes. */
@@ -21,15 +23,26 @@ final class HeapSizes {
         }
         long bytes = OBJECT;
         for (Object value : row) {
-            bytes += OBJECT;
-            if (value instanceof String text) {
-                bytes += 2L * text.length();
-            } else if (value instanceof byte[] array) {
-                bytes += array.length;
-            } else if (value instanceof List<?> list) {
-                bytes += of(list.toArray());
-            }
+            bytes += OBJECT + ofContents(value);
         }
         return bytes;
+    }
+
+    /** Returns the part of a value's size that differs between values of its type. */
+    static long ofContents(@Nullable Object value) {
+        if (value instanceof String text) {
+            return 2L * text.length();
+        } else if (value instanceof byte[] array) {
+            return array.length;
+        } else if (value instanceof BigDecimal number) {
+            return number.precision() / 2;
+        } else if (value == null || value instanceof Number) {
+            return 0; // A failed test for an interface is slow.
+        } else if (value instanceof List<?> list) {
+            return of(list.toArray());
+        } else if (value instanceof Map<?, ?> map) {
+            return of(map.keySet().toArray()) + of(map.values().toArray());
+        }
+        return 0;
     }
 }

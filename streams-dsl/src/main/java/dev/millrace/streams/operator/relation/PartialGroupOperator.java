@@ -56,7 +56,7 @@ final class PartialGroupOperator extends RelationOperator {
         for (int at = 0; at < calls.length; at++) {
             Object value = calls[at].valueOf(row);
             if (value != null) {
-                group.add(at, calls[at], value, weight);
+                hold(group.add(at, calls[at], value, weight));
             }
         }
     }

@@ -125,6 +125,13 @@ final class RowStore implements RestorableStore, TableOwner {
         setHeapBytes(entry, ENTRY_BYTES + HEAP_PER_BYTE * (entry.key.length + valueBytes) + entry.objectBytes());
     }
 
+    /** Counts the memory that an entry has gained or lost since it was last measured. */
+    void grow(StoreEntry entry, long bytes) {
+        if (bytes != 0) {
+            setHeapBytes(entry, entry.heapBytes + (int) bytes);
+        }
+    }
+
     private void setHeapBytes(StoreEntry entry, int heapBytes) {
         int growth = heapBytes - entry.heapBytes;
         entry.heapBytes = heapBytes;
