@@ -2,6 +2,7 @@ package dev.millrace.streams.disk;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.rows.SharedMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +27,7 @@ public final class MemoryBudget {
 
     private final long rowBytesMax;
     private final long totalBytes;
+    private final SharedMemory rows;
     private final List<Share> shares = new ArrayList<>();
     private final AtomicLong snapshotBytes = new AtomicLong();
     private @Nullable RocksOptions rocks;
@@ -37,6 +39,7 @@ public final class MemoryBudget {
     public MemoryBudget(long totalBytes, long heapBytesMax) {
         this.totalBytes = totalBytes;
         this.rowBytesMax = Math.min(totalBytes / 2, heapBytesMax / 4);
+        this.rows = new SharedMemory(rowBytesMax);
     }
 
     /** Gives a thread its share, which it must close at its end. */
@@ -52,16 +55,14 @@ public final class MemoryBudget {
     }
 
     /** Returns the least {@linkplain Share#allowance allowance} of a thread that uses any memory. */
-    public synchronized long rowBytesPerThread() {
-        long users = shares.stream().filter(share -> share.usedBytes > 0).count();
-        return rowBytesMax / Math.max(1, users);
+    public long rowBytesPerThread() {
+        return rows.equalShare();
     }
 
     /** The part of the budget that one thread may use for its rows, its consumers and its producer. Any thread. */
     public final class Share implements AutoCloseable {
         private final int inputTopics;
         private final int fetchBytes;
-        private long usedBytes;
 
         private Share(int inputTopics) {
             this.inputTopics = inputTopics;
@@ -71,28 +72,9 @@ public final class MemoryBudget {
                     Math.max(FETCH_BYTES_MIN, Math.min(FETCH_BYTES_MAX, rowBytesMax / 8 / Math.max(1, allInputs)));
         }
 
-        /**
-         * Notes the memory that the thread's rows take, and returns how much they may take. The largest users get equal shares of what the smaller
-         * ones leave. With 100 MB and two other threads that use 10 and 80, that is 45, and the second thread will learn that it has to shrink.
-         */
+        /** Notes the memory that the thread's rows take, and returns how much they may take. */
         public long allowance(long usedBytes) {
-            synchronized (MemoryBudget.this) {
-                this.usedBytes = usedBytes;
-                long[] others = shares.stream()
-                        .filter(other -> !equals(other))
-                        .mapToLong(other -> other.usedBytes)
-                        .sorted()
-                        .toArray();
-                long left = rowBytesMax;
-                int sharing = others.length + 1;
-                for (long other : others) {
-                    if (other < left / sharing) {
-                        left -= other;
-                        sharing--;
-                    }
-                }
-                return left / sharing;
-            }
+            return rows.allowance(this, usedBytes);
         }
 
         /**
@@ -110,6 +92,7 @@ public final class MemoryBudget {
 
         @Override
         public void close() {
+            rows.release(this);
             synchronized (MemoryBudget.this) {
                 shares.remove(this);
                 divideUnsent();

@@ -530,12 +530,12 @@ public final class StreamThread implements Runnable {
 
     /** Closes each client on its own, so that a failing one doesn't keep the others open. */
     private void closeClients() {
-        memory.close();
         topics.close();
         tasks.close();
         if (standbys != null) {
             closeQuietly("standby consumer", standbys);
         }
+        memory.close();
         closeQuietly("metrics", observer::onEnd);
         endSession(ProducerSession::close);
         closeQuietly("restore consumer", changelogs);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,33 @@ class MemoryLimitTest {
         }
         assertThat(writtenBytes).isGreaterThan(20_000_000);
         SinkWorker.close(task);
+    }
+
+    @Test
+    @Tag("long")
+    void dozens_of_tasks_release_their_buffers_long_before_each_has_its_own_limit() throws IOException {
+        long sharedBytes = Runtime.getRuntime().maxMemory() / 8;
+        int rowBytes = 500_000;
+        int rows = 15;
+        Map<SinkWorker, CsvSinkTask> tasks = new HashMap<>();
+        while ((long) tasks.size() * rows * rowBytes < 2 * sharedBytes) {
+            SinkWorker worker = SinkWorker.strict(folder.resolve("sink-" + tasks.size()));
+            tasks.put(worker, worker.start("file.name.template", BY_FOLDER));
+        }
+        for (int i = 0; i < rows; i++) {
+            var record = SinkWorker.record(i, Map.of("folder", i, "text", "x".repeat(rowBytes)));
+            tasks.values().forEach(task -> task.put(List.of(record)));
+        }
+
+        long heldBytes = (long) tasks.size() * rows * rowBytes;
+        for (SinkWorker worker : tasks.keySet()) {
+            for (Path file : worker.temporaryFiles()) {
+                heldBytes -= Files.size(file);
+            }
+        }
+        tasks.values().forEach(SinkWorker::close);
+        // A task looks at its share before every second row.
+        assertThat(heldBytes).isLessThan(sharedBytes + 3L * rowBytes * tasks.size());
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class ParquetSinkFormat implements SinkFormat {
                     16 << 20,
                     ConfigDef.Range.between(1 << 10, 1 << 29),
                     Importance.LOW,
-                    "The size of a row group in bytes. Writing one takes up to three times as much memory.")
+                    "The size of a row group in bytes. Writing one takes up to three times as much memory. Row groups end earlier while those of all open files take over an eighth of the heap.")
             .define(
                     DECIMAL_SCALE,
                     ConfigDef.Type.INT,

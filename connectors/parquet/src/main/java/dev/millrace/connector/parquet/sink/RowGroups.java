@@ -2,6 +2,7 @@ package dev.millrace.connector.parquet.sink;
 
 import dev.millrace.connector.parquet.type.Codecs;
 import dev.millrace.connector.storage.sink.FileLayout;
+import dev.millrace.rows.SharedMemory;
 import dev.millrace.rows.contract.batch.RowBatch;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,13 +14,19 @@ import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the rows of one file, and decides where pages and row groups end. A row group stays in memory until it is full. One thread. */
+/** Writes the rows of one file, and decides where pages and row groups end. A row group stays in memory until it is full, or other files need its memory. One thread. */
 public final class RowGroups implements FileLayout.RowWriter {
 
     /** Parquet does not count dictionaries toward a row group's size, so all columns share this much. */
     private static final int DICTIONARY_BYTES = 4 << 20;
 
     private static final int DICTIONARY_BYTES_MIN = 1 << 10;
+
+    /** The open row groups of all files. Each is copied when it is written, and its file has dictionaries too. */
+    private static final SharedMemory OPEN_GROUPS = SharedMemory.ofHeap(8);
+
+    /** A smaller row group would make its file slow to read, and free little. */
+    private static final int GROUP_BYTES_MIN = 1 << 20;
 
     /** The columns are measured after so many rows, or so many bytes of them. */
     private static final int UNMEASURED_ROWS_MAX = 100;
@@ -116,7 +123,8 @@ public final class RowGroups implements FileLayout.RowWriter {
             }
             measuredBytes += chunk.bytes();
         }
-        if (measuredBytes >= layout.rowGroupBytes()) {
+        if (measuredBytes >= layout.rowGroupBytes()
+                || (measuredBytes >= GROUP_BYTES_MIN && OPEN_GROUPS.mustShrink(this, measuredBytes))) {
             endGroup();
         }
     }
@@ -131,6 +139,7 @@ public final class RowGroups implements FileLayout.RowWriter {
         file.startBlock(rows);
         pages.flushToFileWriter(file);
         file.endBlock();
+        OPEN_GROUPS.release(this);
         pages = null;
         chunks = new ColumnChunk[0];
         rows = 0;

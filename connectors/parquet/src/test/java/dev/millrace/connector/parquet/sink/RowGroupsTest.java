@@ -115,6 +115,33 @@ class RowGroupsTest {
         }
     }
 
+    @Test
+    void the_row_groups_of_dozens_of_files_share_a_part_of_the_heap() throws Exception {
+        long sharedBytes = Runtime.getRuntime().maxMemory() / 8;
+        var layout = new ParquetLayout(schema, CompressionCodecName.UNCOMPRESSED, sharedBytes);
+        List<RowGroups> files = new ArrayList<>();
+        for (int i = 0; i < 24; i++) {
+            files.add(new RowGroups(layout, OutputStream.nullOutputStream()));
+        }
+        byte[] data = new byte[64 << 10];
+        long mostBytes = 0;
+        for (long written = 0; written < 2 * sharedBytes; written += (long) files.size() * data.length) {
+            random.nextBytes(data);
+            var buffer = new RowBuffer();
+            Column.Group.encodeFields(schema.columns(), ((Struct) value(ROW)).put("data", data), buffer);
+            for (RowGroups file : files) {
+                file.write(buffer.toBytes());
+            }
+            mostBytes = Math.max(
+                    mostBytes, files.stream().mapToLong(RowGroups::pendingBytes).sum());
+        }
+        for (RowGroups file : files) {
+            file.finish();
+        }
+
+        assertThat(mostBytes).isBetween(sharedBytes / 2, sharedBytes * 11 / 10);
+    }
+
     private List<byte[]> rows(int count) throws ValueException {
         var buffer = new RowBuffer();
         List<byte[]> rows = new ArrayList<>();

@@ -278,7 +278,7 @@ final class FileTableWriter implements TableWriter {
     @Override
     public void close() {
         release(new ArrayList<>(partitions.keySet()));
-
+        parts.memory().close();
         parts.format().config().close();
     }
 }
