@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.elasticsearch.FakeElasticsearch.Fault;
 import java.io.IOException;
@@ -128,6 +130,38 @@ class ElasticsearchSinkTaskTest {
                 .toList();
         assertThatThrownBy(() -> task.put(records)).hasMessageContaining("flush.timeout.ms");
         cluster.faults(number -> Fault.NONE);
+    }
+
+    @Test
+    void the_third_sink_of_a_cluster_that_is_away_gets_a_smaller_buffer() {
+        cluster.faults(number -> Fault.REFUSED);
+        List<ElasticsearchSinkTask> sinks = Stream.generate(
+                        () -> Worker.tolerant().start(cluster.url(), "flush.timeout.ms", "1", "max.retries", "1000"))
+                .limit(3)
+                .toList();
+        try {
+            List<Long> taken =
+                    sinks.stream().map(ElasticsearchSinkTaskTest::fill).toList();
+
+            assertThat(taken.get(1)).isGreaterThan(taken.get(0) * 9 / 10);
+            assertThat(taken.get(2)).isBetween(taken.get(0) / 2, taken.get(0) * 3 / 4);
+        } finally {
+            cluster.faults(number -> Fault.NONE);
+            sinks.forEach(ElasticsearchSinkTask::stop);
+        }
+    }
+
+    /** Returns how many large records a task takes until it has no room. */
+    private static long fill(ElasticsearchSinkTask sink) {
+        Map<String, String> large = Map.of("text", "x".repeat(500_000));
+        var offset = new AtomicLong();
+        assertThatThrownBy(() -> {
+                    while (offset.get() < 10_000) {
+                        sink.put(List.of(record(offset.getAndIncrement(), "a", large)));
+                    }
+                })
+                .hasMessageContaining("flush.timeout.ms");
+        return offset.get();
     }
 
     @Test

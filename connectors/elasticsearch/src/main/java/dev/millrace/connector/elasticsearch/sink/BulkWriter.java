@@ -1,5 +1,7 @@
 package dev.millrace.connector.elasticsearch.sink;
 
+import java.util.concurrent.atomic.AtomicLong;
+import dev.millrace.rows.SharedMemory;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
@@ -25,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BulkWriter implements AutoCloseable {
 
+    /** The buffers of all sinks. They fill at the same time if their cluster is away. */
+    private static final SharedMemory OF_ALL_SINKS = SharedMemory.ofHeap(4);
+
+    /** A task may always hold this much, and looks at its share each time it has taken as much more. */
+    private static final int UNSHARED_BYTES = 1 << 20;
+
     private final ElasticsearchSinkConfig.Bulk limits;
     private final List<Lane> lanes = new ArrayList<>();
     /** The free bytes of the buffer. Each record takes a least part of them, which also limits their number. */
@@ -34,6 +42,8 @@ public final class BulkWriter implements AutoCloseable {
     private final int roomBytes;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final long startedNs = System.nanoTime();
+    private final AtomicLong heldBytes = new AtomicLong();
+    private long unreportedBytes;
     private int nextLane;
     private long waitedNs;
 
@@ -56,17 +66,38 @@ public final class BulkWriter implements AutoCloseable {
      */
     public void add(Delivery delivery) {
         Change change = delivery.change();
-        delivery.cost((int) Math.min(roomBytes, Math.max(recordBytesMin, Footprint.bytes(change.record()))));
-        if (!room.tryAcquire(delivery.cost())) {
-            awaitRoom(delivery.cost());
+        delivery.bytes(Footprint.bytes(change.record()));
+        if (unreportedBytes >= UNSHARED_BYTES) {
+            await(() -> isWithinShare() || awaitWritten(50));
+            unreportedBytes = 0;
         }
+        if (!room.tryAcquire(cost(delivery))) {
+            await(() -> room.tryAcquire(cost(delivery), 100, TimeUnit.MILLISECONDS));
+        }
+        heldBytes.addAndGet(delivery.bytes());
+        unreportedBytes += delivery.bytes();
         lane(change).queue.add(delivery);
     }
 
-    private void awaitRoom(int bytes) {
+    /** Returns the room that a record takes in the buffer. */
+    private int cost(Delivery delivery) {
+        return (int) Math.min(roomBytes, Math.max(recordBytesMin, delivery.bytes()));
+    }
+
+    private boolean isWithinShare() {
+        long bytes = heldBytes.get();
+        return !OF_ALL_SINKS.mustShrink(this, bytes) || bytes <= UNSHARED_BYTES;
+    }
+
+    /** Waits for a moment, and returns whether there is room. */
+    private interface RoomCheck {
+        boolean passes() throws InterruptedException;
+    }
+
+    private void await(RoomCheck check) {
         long startNs = System.nanoTime();
         try {
-            while (!room.tryAcquire(bytes, 100, TimeUnit.MILLISECONDS)) {
+            while (!check.passes()) {
                 throwIfFailed();
                 if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(limits.bufferTimeoutMs())) {
                     throw Code.STALLED.error(
@@ -88,7 +119,8 @@ public final class BulkWriter implements AutoCloseable {
 
     private void finish(Delivery delivery) {
         delivery.done();
-        room.release(delivery.cost());
+        heldBytes.addAndGet(-delivery.bytes());
+        room.release(cost(delivery));
     }
 
     private Lane lane(Change change) {
@@ -111,6 +143,7 @@ public final class BulkWriter implements AutoCloseable {
         while (failure.get() == null && System.nanoTime() - deadlineNs < 0) {
             if (room.tryAcquire(roomBytes, 50, TimeUnit.MILLISECONDS)) {
                 room.release(roomBytes);
+                OF_ALL_SINKS.release(this);
                 return failure.get() == null;
             }
         }
@@ -120,6 +153,7 @@ public final class BulkWriter implements AutoCloseable {
     /** Stops all lanes. Documents that are not written yet are delivered again by the next task. */
     @Override
     public void close() {
+        OF_ALL_SINKS.release(this);
         lanes.forEach(lane -> lane.thread.interrupt());
     }
 

@@ -39,7 +39,7 @@ public final class DeliveredOffsets {
         /** Null when it is done, as it may wait long behind an earlier one. */
         private volatile @Nullable Change change;
 
-        private int cost;
+        private long bytes;
 
         private Delivery(Change change, Partition partition) {
             this.offset = change.record().originalKafkaOffset();
@@ -52,13 +52,13 @@ public final class DeliveredOffsets {
             return Objects.requireNonNull(change, "the delivery is done");
         }
 
-        /** Returns the room that the record takes in the buffer. */
-        int cost() {
-            return cost;
+        /** Returns the memory that the record takes. */
+        long bytes() {
+            return bytes;
         }
 
-        void cost(int bytes) {
-            cost = bytes;
+        void bytes(long estimate) {
+            bytes = estimate;
         }
 
         /** Notes that the index has ignored the change. */
