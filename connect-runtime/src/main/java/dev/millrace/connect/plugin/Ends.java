@@ -65,11 +65,14 @@ public final class Ends {
         return all(side).filter(end -> end.connectorClass().matches(names)).findFirst();
     }
 
-    /** Returns the end of a source or sink. Only a sink has topics to read. */
+    /** Returns the end of a source or sink. */
     public ConnectorEnd of(Map<String, String> config) {
-        return config.containsKey(SinkTask.TOPICS_CONFIG) || config.containsKey(SinkTask.TOPICS_REGEX_CONFIG)
-                ? sink(config)
-                : source(config);
+        return isSink(config) ? sink(config) : source(config);
+    }
+
+    /** Only a sink has topics to read. */
+    public static boolean isSink(Map<String, String> config) {
+        return config.containsKey(SinkTask.TOPICS_CONFIG) || config.containsKey(SinkTask.TOPICS_REGEX_CONFIG);
     }
 
     /** Returns the end whose settings a source has. */

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -70,6 +71,11 @@ public final class Clients {
     /** Kafka's 50 MB would let ten sink tasks with a backlog in many partitions fill the default heap. */
     private static final int SINK_FETCH_BYTES_MAX = 8 * 1024 * 1024;
 
+    private static final int SINK_FETCH_BYTES_MIN = 128 * 1024;
+
+    /** One fetch of each sink task. Its records take some times as much while they are written. */
+    private static final long ALL_SINK_FETCHES_BYTES = Runtime.getRuntime().maxMemory() / 15;
+
     /** Unlimited, as in Kafka Connect: an unavailable broker delays records, but fails no task and loses nothing. */
     private static final int DELIVERY_TIMEOUT_MS = Integer.MAX_VALUE;
 
@@ -90,6 +96,8 @@ public final class Clients {
     /** The instance ids of the open sink consumers. */
     private final Set<String> instances = ConcurrentHashMap.newKeySet();
 
+    private volatile IntSupplier sinkTasks = () -> 1;
+
     Clients(WorkerConfig config, ConnectorClientConfigOverridePolicy policy) {
         this.config = config;
         this.policy = policy;
@@ -101,6 +109,11 @@ public final class Clients {
                 .newInstance(ConnectorClientConfigOverridePolicy.class);
         PluginScope.run(policy, () -> policy.configure(config.withPrefix("")));
         return new Clients(config, policy);
+    }
+
+    /** Receives the number of sink tasks that share this worker's heap. A consumer keeps the size of fetches that it has got at its start. */
+    void setSinkTasks(IntSupplier count) {
+        sinkTasks = count;
     }
 
     /** A connector, with the settings for its clients. */
@@ -369,7 +382,7 @@ public final class Clients {
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, "connector-consumer-" + owner.task());
         settings.put(ConsumerConfig.RECEIVE_BUFFER_CONFIG, SYSTEM_BUFFER);
-        settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, SINK_FETCH_BYTES_MAX);
+        settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, sinkFetchBytes());
         if (config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED) {
             // A killed source leaves records of an aborted transaction, and writes them again.
             settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
@@ -385,6 +398,11 @@ public final class Clients {
             settings.putIfAbsent(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, SINK_HEARTBEAT_MS);
         }
         return settings;
+    }
+
+    private int sinkFetchBytes() {
+        long share = ALL_SINK_FETCHES_BYTES / Math.max(1, sinkTasks.getAsInt());
+        return (int) Math.max(SINK_FETCH_BYTES_MIN, Math.min(SINK_FETCH_BYTES_MAX, share));
     }
 
     private static boolean isClassic(Map<String, Object> consumer) {

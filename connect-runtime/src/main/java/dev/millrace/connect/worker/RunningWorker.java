@@ -6,6 +6,7 @@ import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.ConnectorLedger;
@@ -145,6 +146,7 @@ public final class RunningWorker implements AutoCloseable {
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)
                 : new SoleWorker(config.workerId());
         Optional.ofNullable(storage.positions()).ifPresent(positions -> positions.setWorkers(group::workers));
+        clients.setSinkTasks(this::sinkTasksPerWorker);
         this.restingWriters = new RestingWriters(storage, new ClusterAdmin(admin), this::isFirst);
         this.publisher = new StatusPublisher(
                 config.workerId(), config.configTopic().name(), storage, group, secrets::hide, clock);
@@ -329,6 +331,15 @@ public final class RunningWorker implements AutoCloseable {
     /** Returns the ids of the workers in this worker's group. */
     public Set<String> workers() {
         return group.workers();
+    }
+
+    /** Counts a sink whose tasks are not yet planned as one, since the sinks of a pipeline start at the same time. */
+    private int sinkTasksPerWorker() {
+        int all = storage.plan().image().connectors().values().stream()
+                .filter(plan -> plan.target() != TargetState.STOPPED && Ends.isSink(plan.config()))
+                .mapToInt(plan -> Math.max(1, plan.taskConfigs().size()))
+                .sum();
+        return all / Math.max(1, workers().size());
     }
 
     /** Returns whether this worker has the lowest id of its group, and so does the work that only one may do. False outside the group. */

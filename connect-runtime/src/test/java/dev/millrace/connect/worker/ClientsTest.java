@@ -160,6 +160,16 @@ class ClientsTest {
         }
 
         @Test
+        void fetch_less_when_they_are_hundreds() {
+            Clients clients = clients();
+            clients.setSinkTasks(() -> 200);
+
+            int bytes = (Integer) clients.sinkConsumerSettings(sink("lines", 0)).get("fetch.max.bytes");
+
+            assertThat(200L * bytes).isLessThan(Runtime.getRuntime().maxMemory() / 10);
+        }
+
+        @Test
         void read_committed_records_only_where_sources_write_in_transactions() {
             worker.put("exactly.once.source.support", "enabled");
 
