@@ -37,6 +37,13 @@ public final class ProcessHalt implements FatalErrorHandler {
                     + (Runtime.getRuntime().maxMemory() >> 20) + " MB: give the process more with MILLRACE_HEAP\n")
             .getBytes(StandardCharsets.US_ASCII);
 
+    /** The JVM reports a refused thread as a lack of memory too. */
+    private static final String NO_THREAD = "unable to create native thread";
+
+    private static final byte[] THREAD_LINE =
+            "millrace: the system refuses a further thread: raise its limit on threads or on memory\n"
+                    .getBytes(StandardCharsets.US_ASCII);
+
     /** Enough to log one line, and large enough for the garbage collector to reclaim. */
     private static final int RESERVED_BYTES = 128 << 10;
 
@@ -58,7 +65,7 @@ public final class ProcessHalt implements FatalErrorHandler {
     private final byte[] line = new byte[LINE_BYTES_MAX];
 
     private int lineEnd;
-    private boolean isOutOfMemory;
+    private byte @Nullable [] lastLine;
     private volatile boolean halting;
 
     private final AtomicBoolean started = new AtomicBoolean();
@@ -85,7 +92,7 @@ public final class ProcessHalt implements FatalErrorHandler {
         if (started.compareAndSet(false, true)) {
             reserved = null;
             prepareLine(owner, error);
-            isOutOfMemory = isCausedByMemory(error);
+            lastLine = lastLineFor(error);
             halting = true;
             LockSupport.unpark(deadline);
             try {
@@ -99,13 +106,17 @@ public final class ProcessHalt implements FatalErrorHandler {
         awaitHalt();
     }
 
-    /** Reflection and class loading wrap the error. Allocates nothing. */
-    private static boolean isCausedByMemory(Throwable error) {
+    /** Returns null unless the error is one of memory, which reflection and class loading may have wrapped. Allocates nothing. */
+    private static byte @Nullable [] lastLineFor(Throwable error) {
         Throwable cause = error;
         for (int depth = 0; cause != null && !(cause instanceof OutOfMemoryError) && depth < CAUSES_MAX; depth++) {
             cause = cause.getCause();
         }
-        return cause instanceof OutOfMemoryError;
+        if (!(cause instanceof OutOfMemoryError)) {
+            return null;
+        }
+        String message = cause.getMessage();
+        return message != null && message.startsWith(NO_THREAD) ? THREAD_LINE : HEAP_LINE;
     }
 
     private static void log(String owner, Throwable error) {
@@ -172,8 +183,8 @@ public final class ProcessHalt implements FatalErrorHandler {
     }
 
     private void halt() {
-        if (isOutOfMemory) {
-            printLast(HEAP_LINE);
+        if (lastLine != null) {
+            printLast(lastLine);
         }
         halt.accept(STATUS);
         halted.countDown();

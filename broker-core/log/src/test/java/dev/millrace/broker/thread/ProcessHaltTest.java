@@ -72,6 +72,15 @@ class ProcessHaltTest {
     }
 
     @Test
+    void the_last_line_after_a_refused_thread_names_that_limit() {
+        ProcessHalt halt = new ProcessHalt((owner, error) -> reported.add(owner), statuses::add, NEVER_MS, printed);
+        halt.onError("a loop", new OutOfMemoryError("unable to create native thread: possibly out of memory"));
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("limit on threads")
+                .doesNotContain("MILLRACE_HEAP");
+    }
+
+    @Test
     void halts_even_if_logging_blocks() throws Exception {
         CountDownLatch logUnblocked = new CountDownLatch(1);
         CompletableFuture<Integer> status = new CompletableFuture<>();

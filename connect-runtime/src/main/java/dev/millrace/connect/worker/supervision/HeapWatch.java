@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class HeapWatch {
     private static final Logger LOG = LoggerFactory.getLogger(HeapWatch.class);
     private static final long INTERVAL_MS = 1_000;
     private static final int CAUSES_MAX = 32;
+    private static final String NO_THREAD = "unable to create native thread";
 
     /** The codes of waits, timeouts and their consequences. */
     private static final Set<Code> SYMPTOMS = Set.of(Code.STALLED, Code.UNREACHABLE, Code.OTHER);
@@ -81,11 +83,23 @@ public final class HeapWatch {
 
     /** Returns the problem of an exhausted heap. It quotes no record. */
     public Problem problem() {
-        String message = errorMessage;
-        return Code.OUT_OF_MEMORY.of(
-                "out of memory ({}) with a heap of {} MB: give the process more with MILLRACE_HEAP",
-                message == null ? "garbage collections free too little" : message,
-                Runtime.getRuntime().maxMemory() >> 20);
+        return problemOf(Objects.requireNonNullElse(errorMessage, "garbage collections free too little"), "");
+    }
+
+    /**
+     * Returns the problem for the message of an {@link OutOfMemoryError}. The JVM throws one for a refused thread too, where more heap would harm.
+     *
+     * @param otherRemedy follows the remedy for a full heap
+     */
+    static Problem problemOf(String message, String otherRemedy) {
+        return message.startsWith(NO_THREAD)
+                ? Code.OUT_OF_MEMORY.of(
+                        "the system refuses a further thread: raise its limit on threads (ulimit -u, or a container's pids limit) or on memory")
+                : Code.OUT_OF_MEMORY.of(
+                        "out of memory ({}) with a heap of {} MB: give the process more with MILLRACE_HEAP"
+                                + otherRemedy,
+                        message,
+                        Runtime.getRuntime().maxMemory() >> 20);
     }
 
     /** Returns the trouble of a part that should be running: its own, unless the heap is the cause. */

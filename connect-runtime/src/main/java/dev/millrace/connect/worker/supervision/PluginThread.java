@@ -9,7 +9,6 @@ import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.task.Warnings;
 import dev.millrace.connect.worker.answer.RunState;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -147,11 +146,7 @@ public abstract class PluginThread implements WarningCapture.Owner {
     }
 
     private static Throwable outOfMemory(Throwable error, Throwable cause) {
-        return Code.OUT_OF_MEMORY
-                .of(
-                        "out of memory ({}) with a heap of {} MB: give the process more with MILLRACE_HEAP, or the connector smaller batches",
-                        error.getMessage(),
-                        Runtime.getRuntime().maxMemory() >> 20)
+        return HeapWatch.problemOf(String.valueOf(error.getMessage()), ", or the connector smaller batches")
                 .toException(cause);
     }
 

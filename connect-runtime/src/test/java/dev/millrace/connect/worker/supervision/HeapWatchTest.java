@@ -43,6 +43,14 @@ class HeapWatchTest {
     }
 
     @Test
+    void a_refused_thread_is_not_blamed_on_the_heap() {
+        heap.onFailure(new OutOfMemoryError(
+                "unable to create native thread: possibly out of memory or process/resource limits reached"));
+
+        assertThat(heap.problem().getRemedy()).contains("ulimit -u").doesNotContain("MILLRACE_HEAP");
+    }
+
+    @Test
     void another_failure_is_no_shortage() {
         assertThat(heap.onFailure(new IllegalStateException(new StackOverflowError())))
                 .isFalse();
