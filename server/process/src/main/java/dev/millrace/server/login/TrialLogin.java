@@ -1,5 +1,6 @@
 package dev.millrace.server.login;
 
+import java.util.HashMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,11 @@ import org.slf4j.helpers.NOPLogger;
  */
 final class TrialLogin {
 
-    static final int TIMEOUT_MS = 5_000;
+    /** Kafka's default for a request. The first login of a process loads the classes of TLS and SASL, which takes seconds on a busy machine. */
+    static final int TIMEOUT_MS = 30_000;
+
+    /** The system accepts a connection even for a busy broker, so one that does not is down. */
+    private static final long CONNECT_TIMEOUT_MS = 5_000;
 
     private static final ConfigDef DEFINITION = AdminClientConfig.configDef();
     private static final Time TIME = Time.SYSTEM;
@@ -57,7 +62,9 @@ final class TrialLogin {
      * @throws org.apache.kafka.common.errors.AuthenticationException when TLS or SASL fails
      */
     boolean mayAlterCluster(Map<String, Object> clientSettings) throws IOException {
-        var config = new AbstractConfig(DEFINITION, clientSettings, false);
+        Map<String, Object> settings = new HashMap<>(clientSettings);
+        settings.putIfAbsent(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECT_TIMEOUT_MS);
+        var config = new AbstractConfig(DEFINITION, settings, false);
         List<String> addresses = new ArrayList<>(config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG));
         String last = silentAddress;
         if (addresses.remove(last)) {
