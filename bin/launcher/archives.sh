@@ -32,7 +32,9 @@ discard_archives() { rm -rf "$SCRATCH"; }
 
 # Each update of Java or of the package, and each move, leaves archives behind. Another package may share the cache.
 remove_unused() {
-  find "$CACHE/" -maxdepth 1 \( -name '[0-9][0-9]-[0-9]*-*.aot' -o -name '[0-9][0-9]-[0-9]*-*.jsa' \) ! -name "${ARCHIVES##*/}-*" \
+  local name=${ARCHIVES##*/}
+  find "$CACHE/" -maxdepth 1 -name "${name%.*}[.-]*" ! -name "$name-*" -delete 2>/dev/null || true # Those of this package's earlier jars.
+  find "$CACHE/" -maxdepth 1 \( -name '[0-9][0-9]-[0-9]*-*.aot' -o -name '[0-9][0-9]-[0-9]*-*.jsa' \) ! -name "$name-*" \
     -atime "+$UNUSED_DAYS_MAX" -delete 2>/dev/null || true
 }
 

@@ -323,6 +323,18 @@ class LauncherTest {
         }
 
         @Test
+        void a_package_that_replaces_another_with_the_same_time_never_gets_its_archive()
+                throws IOException, InterruptedException {
+            launchAndTrain("run");
+            FileTime time = Files.getLastModifiedTime(jar);
+            Files.setLastModifiedTime(Files.writeString(jar, "the next release"), time);
+
+            assertThat(launchAndTrain("run")).isEmpty();
+            assertThat(launchAndTrain("run")).isEqualTo(OF_RUN);
+            assertThat(cached()).hasSize(1);
+        }
+
+        @Test
         void a_maker_removes_the_archives_that_are_long_unused() throws IOException, InterruptedException {
             Path cache = Files.createDirectory(home.resolve("cache"));
             for (String name : List.of("21-1-run.jsa", "25-2-run.aot", "app.jsa")) {
