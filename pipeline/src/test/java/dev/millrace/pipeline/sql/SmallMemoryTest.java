@@ -70,6 +70,13 @@ class SmallMemoryTest implements Catalog, RowFormat {
                 + " FROM orders o JOIN stores s ON s.id = o.store GROUP BY customer")));
     }
 
+    @Test
+    void so_does_a_ranking_whose_best_rows_exceed_it() {
+        assertFit(List.of(plan(
+                "SELECT * FROM (SELECT o.id, repeat('x', 20000) || fee AS note, row_number() OVER (ORDER BY o.id) AS place"
+                        + " FROM orders o JOIN stores s ON s.id = o.store) ranked WHERE place <= 900")));
+    }
+
     private void assertFit(List<QueryPlan> plans) {
         List<Map<List<Object>, List<Object>>> expected = run(plans, Integer.MAX_VALUE);
         assertThat(expected).allSatisfy(rows -> assertThat(rows.size()).isGreaterThanOrEqualTo(ORDERS / 2));

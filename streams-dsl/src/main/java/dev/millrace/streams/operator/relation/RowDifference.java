@@ -14,20 +14,11 @@ final class RowDifference {
     private final Map<ByteKey, Change> changes = new LinkedHashMap<>();
 
     void add(@Nullable Object[] row, long weight, long timestampMs) {
-        add(StoredRows.toBytes(row), row, weight, timestampMs);
-    }
-
-    /** @param id is equal for equal rows only */
-    void add(byte[] id, @Nullable Object[] row, long weight, long timestampMs) {
         changes.merge(
-                new ByteKey(id),
+                new ByteKey(StoredRows.toBytes(row)),
                 new Change(row, weight, timestampMs),
                 (known, added) ->
                         known.weight + weight == 0 ? null : new Change(row, known.weight + weight, timestampMs));
-    }
-
-    int size() {
-        return changes.size();
     }
 
     /** Sends all removals first, since a row may have moved to another group. */
