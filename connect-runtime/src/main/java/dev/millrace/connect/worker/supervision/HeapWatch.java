@@ -126,7 +126,8 @@ public final class HeapWatch {
     private static HeapState.Sample sample(long nowMs) {
         long collectingMs = 0;
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            collectingMs += collector.getCollectionTime();
+            // ZGC and Shenandoah report their pauses apart from their cycles, during which the process works.
+            collectingMs += collector.getName().endsWith("Cycles") ? 0 : collector.getCollectionTime();
         }
         double liveBytes = 0;
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
