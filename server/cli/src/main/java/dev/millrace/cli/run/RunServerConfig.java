@@ -46,6 +46,9 @@ final class RunServerConfig {
     /** Each partition takes a whole batch of the heap. */
     private static final int LARGE_BATCH_PARTITIONS_MAX = 16;
 
+    /** Each sink holds a fetch of at least one batch. With more parts, the worker divides the memory for fetches. */
+    private static final int LARGE_FETCH_PARTS_MAX = 16;
+
     private RunServerConfig() {}
 
     /**
@@ -120,8 +123,11 @@ final class RunServerConfig {
             settings.put(ServerConfig.CONNECT_PREFIX + Mirror.SLOT_PER_CLUSTER, "false");
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
             settings.put("connect.consumer.max.partition.fetch.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
-            settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
-            if (hasFewPartitions(part)) {
+            boolean hasFewParts = part.configs().size() <= LARGE_FETCH_PARTS_MAX;
+            if (hasFewParts) {
+                settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
+            }
+            if (hasFewParts && hasFewPartitions(part)) {
                 settings.put("connect.producer.batch.size", Integer.toString(OWN_BROKER_BATCH_BYTES));
             }
             // Each client has some twenty metrics for each topic, and each reporter has a copy of them.
