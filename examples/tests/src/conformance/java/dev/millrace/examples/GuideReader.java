@@ -135,7 +135,7 @@ final class GuideReader {
     private String stable(String command, String output) throws IOException {
         String text = withoutIntermediateResults(output)
                 .replace(terminal.resolve("").toRealPath().toString(), FOLDER)
-                .replaceAll("(?m)^(waiting for .*|node \\d: Waiting to find .*|uploading .*|Fetching .*|.* · .*)\n", "")
+                .replaceAll("(?m)^(waiting for .*|node \\d: Waiting to .*|uploading .*|Fetching .*|.* · .*)\n", "")
                 .replaceAll("\\b\\d+\\.\\d+ s\\b|\\b[\\d-]{10}T[\\d:.]+Z", "TIME")
                 .replaceAll("(127\\.0\\.0\\.1|localhost):\\d+( +\\d+\\b)?", "ADDRESS")
                 .replaceAll("node \\d is ready", "node N is ready")
