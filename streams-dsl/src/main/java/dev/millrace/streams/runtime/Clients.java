@@ -213,13 +213,17 @@ public final class Clients {
     }
 
     /** A standby whose position is gone may have missed deletions, so its consumer resets no offset. */
-    Consumer<byte[], byte[]> standbyConsumer(int thread) {
-        return supplier.restoreConsumer(withoutGroup(thread + "-standby-restore-consumer", FETCH_WAIT_MS_MAX, "none"));
+    Consumer<byte[], byte[]> standbyConsumer(int thread, int fetchBytes) {
+        Map<String, Object> config = withoutGroup(thread + "-standby-restore-consumer", FETCH_WAIT_MS_MAX, "none");
+        limitFetches(config, fetchBytes);
+        return supplier.restoreConsumer(config);
     }
 
     /** Returns the consumer of global tables, which has the settings of the restore consumers. */
-    Consumer<byte[], byte[]> globalConsumer() {
-        return supplier.restoreConsumer(withoutGroup("global-consumer", FETCH_WAIT_MS_MAX, "earliest"));
+    Consumer<byte[], byte[]> globalConsumer(int fetchBytes) {
+        Map<String, Object> config = withoutGroup("global-consumer", FETCH_WAIT_MS_MAX, "earliest");
+        limitFetches(config, fetchBytes);
+        return supplier.restoreConsumer(config);
     }
 
     private Map<String, Object> withoutGroup(String name, int fetchWaitMsMax, String offsetReset) {

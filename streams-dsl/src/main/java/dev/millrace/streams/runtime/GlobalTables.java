@@ -43,12 +43,12 @@ final class GlobalTables implements GlobalState {
         this.nodes = blueprint.topics().plan().globalSubTopology();
         this.blueprint = blueprint;
         this.shared = shared;
-        this.memory = engine.state.budget().open(0);
+        this.memory = engine.state.budget().open(nodes.sourceTopics().size());
     }
 
     @Override
     public Consumer<byte[], byte[]> newConsumer() {
-        return engine.clients.globalConsumer();
+        return engine.clients.globalConsumer(memory.fetchBytes());
     }
 
     @Override

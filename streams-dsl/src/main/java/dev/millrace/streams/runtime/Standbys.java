@@ -58,6 +58,7 @@ final class Standbys implements AutoCloseable {
     Standbys(
             Engine engine,
             int thread,
+            int fetchBytes,
             StandbyMembership membership,
             FrontEnd.TaskFactory factory,
             LocalTables tables,
@@ -66,7 +67,7 @@ final class Standbys implements AutoCloseable {
         this.membership = membership;
         this.factory = factory;
         this.tables = tables;
-        this.reader = new StandbyReader(engine, admin, engine.clients.standbyConsumer(thread));
+        this.reader = new StandbyReader(engine, admin, engine.clients.standbyConsumer(thread, fetchBytes));
         this.transactions = new AbandonedTransactions(admin);
         this.acceptableLag = requireNonNull(engine.standbySettings).acceptableLag();
     }

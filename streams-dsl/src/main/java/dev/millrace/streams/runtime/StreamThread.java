@@ -173,7 +173,9 @@ public final class StreamThread implements Runnable {
         FrontEnd.TaskFactory factory = engine.frontEnd.taskFactory(engine.processId, number);
         this.observer = factory.observer();
         this.tasks = new TaskSlots(engine, factory, consumer, offsetReset, changelogs, tables);
-        this.standbys = ofStandbys == null ? null : new Standbys(engine, number, ofStandbys, factory, tables, admin);
+        this.standbys = ofStandbys == null
+                ? null
+                : new Standbys(engine, number, fetchBytes, ofStandbys, factory, tables, admin);
         this.lag = new LagGauge(engine, tasks);
         this.clock = engine.clock;
         this.committer = new Committer(engine, consumer, admin, tasks, tables, observer, this::onCommitted);
