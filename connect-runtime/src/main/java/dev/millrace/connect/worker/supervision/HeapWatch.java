@@ -68,7 +68,7 @@ public final class HeapWatch {
     }
 
     /** Notes that such an error has ended a thread that only a restart brings back. */
-    void onThreadLost() {
+    public void onThreadLost() {
         hasLostThread = true;
     }
 

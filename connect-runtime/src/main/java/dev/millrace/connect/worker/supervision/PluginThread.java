@@ -137,10 +137,16 @@ public abstract class PluginThread implements WarningCapture.Owner {
     /** Keeps the first failure; later ones may follow from it. */
     final synchronized void fail(Throwable cause) {
         HeapWatch.OF_PROCESS.onFailure(cause);
-        if (failure == null) {
-            failure = Failures.outOfMemory(cause)
+        if (failure != null) {
+            return;
+        }
+        Throwable explained = cause;
+        try {
+            explained = Failures.outOfMemory(cause)
                     .map(error -> outOfMemory(error, cause))
                     .orElseGet(() -> ConnectorRights.explain(cause, plan.config()));
+        } finally { // No memory may be left for an explanation.
+            failure = explained;
             change(RunState.FAILED);
         }
     }

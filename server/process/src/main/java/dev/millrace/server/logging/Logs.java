@@ -118,6 +118,7 @@ public final class Logs {
         }
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             if (HeapWatch.OF_PROCESS.onFailure(failure)) { // On standard error, it could follow a run's last line.
+                HeapWatch.OF_PROCESS.onThreadLost();
                 OURS.log(Level.SEVERE, "A thread has ended: thread=" + thread.getName(), failure);
                 return;
             }
