@@ -73,7 +73,7 @@ public final class Clients {
 
     private static final int SINK_FETCH_BYTES_MIN = 128 * 1024;
 
-    /** One fetch of each sink task. Its records take some times as much while they are written. */
+    /** One fetch of each sink task. Its records take about four times as much while they are written. */
     private static final long ALL_SINK_FETCHES_BYTES = Runtime.getRuntime().maxMemory() / 15;
 
     /** Unlimited, as in Kafka Connect: an unavailable broker delays records, but fails no task and loses nothing. */

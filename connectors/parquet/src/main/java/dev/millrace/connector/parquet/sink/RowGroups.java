@@ -14,7 +14,10 @@ import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the rows of one file, and decides where pages and row groups end. A row group stays in memory until it is full, or other files need its memory. One thread. */
+/**
+ * Writes the rows of one file, and decides where pages and row groups end. A row group stays in memory until it is full, or other files need its
+ * memory. One thread.
+ */
 public final class RowGroups implements FileLayout.RowWriter {
 
     /** Parquet does not count dictionaries toward a row group's size, so all columns share this much. */
