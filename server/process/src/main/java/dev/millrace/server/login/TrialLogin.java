@@ -38,7 +38,7 @@ final class TrialLogin {
     /** Kafka's default for a request. The first login of a process loads the classes of TLS and SASL, which takes seconds on a busy machine. */
     static final int TIMEOUT_MS = 30_000;
 
-    /** The system accepts a connection even for a busy broker, so one that does not is down. */
+    /** Even a busy broker gets its connections accepted by the operating system. A longer wait means that its machine is down. */
     private static final long CONNECT_TIMEOUT_MS = 5_000;
 
     private static final ConfigDef DEFINITION = AdminClientConfig.configDef();
