@@ -64,7 +64,8 @@ public final class TestsOnlyBuilder implements Builder {
 
     /** The modules that {@code -am} adds to the folders of {@code -pl} only lend their jars. */
     private static boolean isSelected(MavenProject project, List<String> folders) {
-        return folders.isEmpty() || folders.stream().anyMatch(project.getBasedir().toPath()::endsWith);
+        return folders.isEmpty()
+                || folders.stream().anyMatch(project.getBasedir().toPath()::endsWith);
     }
 
     /** Names the files that the jar plugin has written as the module's artifacts, so that other modules resolve to them. */
