@@ -51,6 +51,7 @@ class ProblemsTest {
             entry("ChannelFile|LocalOutput|TooManyOpenFiles", "the operating system, through a plain IOException"),
             entry("AcceptedTls|ConnectionFailure|HttpTransport", "the JDK's TLS and HTTP"),
             entry("CompilerMessage", "javac"),
+            entry("HeapWatch|ProcessHalt", "the JVM, whose OutOfMemoryError also stands for a refused thread"),
             entry(
                     "BrokerAccess|LoadedStores|MechanismSettings|MissingAclException|RoutineLines|SendErrors",
                     "Kafka's clients"),

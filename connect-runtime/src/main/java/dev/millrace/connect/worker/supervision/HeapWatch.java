@@ -96,10 +96,10 @@ public final class HeapWatch {
                 ? Code.OUT_OF_MEMORY.of(
                         "the system refuses a further thread: raise its limit on threads (ulimit -u, or a container's pids limit) or on memory")
                 : Code.OUT_OF_MEMORY.of(
-                        "out of memory ({}) with a heap of {} MB: give the process more with MILLRACE_HEAP"
-                                + otherRemedy,
+                        "out of memory ({}) with a heap of {} MB: give the process more with MILLRACE_HEAP{}",
                         message,
-                        Runtime.getRuntime().maxMemory() >> 20);
+                        Runtime.getRuntime().maxMemory() >> 20,
+                        otherRemedy);
     }
 
     /** Returns the trouble of a part that should be running: its own, unless the heap is the cause. */
