@@ -15,8 +15,8 @@ public final class Main {
         try {
             int status = Millrace.ofProcess().execute(arguments);
             if (status != 0 && HeapWatch.OF_PROCESS.isExhausted()) {
-                System.err.close(); // The JVM reports each thread that dies now. The line that names the heap stays the
-                // last.
+                // The JVM reports each thread that dies now. The line that names the heap must stay the last.
+                System.err.close();
             }
             System.exit(status);
         } catch (OutOfMemoryError e) {

@@ -37,7 +37,7 @@ final class HeapSizes {
         } else if (value instanceof BigDecimal number) {
             return number.precision() / 2;
         } else if (value == null || value instanceof Number) {
-            return 0; // A failed test for an interface is slow.
+            return 0; // Spares numbers the slower instanceof of interfaces.
         } else if (value instanceof List<?> list) {
             return of(list.toArray());
         } else if (value instanceof Map<?, ?> map) {
