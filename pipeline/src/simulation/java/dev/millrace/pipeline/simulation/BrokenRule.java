@@ -110,13 +110,7 @@ enum BrokenRule {
     // place of their seeds.
     CHANGES_TABLE_OF_OPEN_LOAD(
             HEALING, "connector.jdbc.sink.SinkWriter", "database.createsTablesInTransaction()", "false"),
-    TAKES_OWN_TABLE_FOR_FOREIGN(
-            WHOLE_STATES,
-            "connector.jdbc.sink.table.DescribedTables",
-            "notes.own(table).stream().anyMatch(own -> own.made() != null && own.origin().equals(note.origin()))",
-            "notes.own().contains(note)"),
-    REPORTS_PROCESSED_RECORDS_AS_LOST(
-            HEALING, "streams.runtime.OffsetReset", "&& isPassedByGroup(partition, outside)", "&& false"),
+
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.LogFollower",

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -42,6 +43,7 @@ abstract class MirrorSinkSuite {
     private final TestDatabase kind;
     private String sourceUrl;
     private int partitions = 1;
+    private long nowMs;
     Copy copy;
 
     MirrorSinkSuite(TestDatabase kind) {
@@ -305,10 +307,14 @@ abstract class MirrorSinkSuite {
     }
 
     boolean step(Set<String> topics, Runnable beforeBatch) {
+        return step(topics, task -> {}, beforeBatch);
+    }
+
+    private boolean step(Set<String> topics, Consumer<JdbcSinkTask> beforeStep, Runnable beforeBatch) {
         Worker worker = Worker.strict();
         worker.topicId = copy.topicId;
         worker.mirrored = topics;
-        var task = new JdbcSinkTask(new Sink.Host(() -> 0, 1));
+        var task = new JdbcSinkTask(new Sink.Host(() -> nowMs, 1));
         task.initialize(worker);
         task.start(copy.sink);
         try {
@@ -316,6 +322,7 @@ abstract class MirrorSinkSuite {
                     .flatMap(topic ->
                             IntStream.range(0, partitions).mapToObj(number -> new TopicPartition(topic, number)))
                     .toList());
+            beforeStep.accept(task);
             List<SinkRecord> due = topics.stream()
                     .flatMap(topic -> copy.topics.get(topic).stream())
                     .filter(record -> record.kafkaOffset()
@@ -590,6 +597,27 @@ abstract class MirrorSinkSuite {
             }
         });
 
+        assertThat(rows("select * from t order by v")).containsExactly("1 5", "1 7");
+    }
+
+    @Test
+    void a_change_of_the_key_is_whole_after_the_same_task_has_completed_the_table() {
+        source("id int primary key, v int", "(1, 4)");
+        write();
+        source("id int primary key, v int", "(1, 3)");
+        Consumer<JdbcSinkTask> writeAndRest = task -> {
+            task.put(copy.topics.get("t").subList(1, 2));
+            for (int round = 0; round < 3; round++) {
+                nowMs += 60_000;
+                task.put(List.of());
+            }
+            rekey();
+        };
+
+        boolean isWhole = step(Set.of("t"), writeAndRest, () -> assertThat(rows("select * from t"))
+                .containsExactly("1 3"));
+
+        assertThat(isWhole).isTrue();
         assertThat(rows("select * from t order by v")).containsExactly("1 5", "1 7");
     }
 
