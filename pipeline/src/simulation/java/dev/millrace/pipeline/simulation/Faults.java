@@ -26,11 +26,15 @@ final class Faults {
         COMPACT_LOG
     }
 
+    /** A delay of this length must be noticed. */
+    static final long UNTIL_STALE_MS = Layout.STALE_MS + 12_000;
+
     private static final int FAULTS_MAX = 4;
     private static final int STORM_FAULTS = 8;
     private static final long GAP_MS_MAX = 8_000;
     private static final long STORM_GAP_MS_MAX = 4_000;
     private static final long SLOW_COMMIT_MS_MAX = 600;
+    private static final long VERY_SLOW_COMMIT_MS_MAX = 6_000;
     private static final long RECOVERY_MS = 1_000;
     private static final long SHORT_MS = 8_000;
 
@@ -65,7 +69,7 @@ final class Faults {
     private final World world;
     private final Timeline time;
     private final Operator operator;
-    private final boolean quietsSource;
+    private boolean quietsSource;
     private long endMs;
     private int restarting;
 
@@ -73,7 +77,6 @@ final class Faults {
         this.world = world;
         this.time = world.time();
         this.operator = operator;
-        this.quietsSource = time.oneIn(3);
     }
 
     /** Returns whether the source has no transactions now. Further ones could hide a fault's harm, since they start new steps. */
@@ -83,8 +86,9 @@ final class Faults {
 
     /** Strikes a few times, and waits until all faults have ended. A storm repeats one fault at short gaps, so that it also meets the recovery from it. */
     void play() {
+        quietsSource = time.oneIn(3);
         if (time.oneIn(3)) {
-            slowDown(time.anyOf(world.layout().parts()));
+            slowDown(time.anyOf(world.layout().parts()), SLOW_COMMIT_MS_MAX);
         } else if (time.oneIn(6)) {
             Scheduler.pause(time.random().nextLong(GAP_MS_MAX));
             strikeOnce(Kind.SLOW_SOURCE);
@@ -109,16 +113,29 @@ final class Faults {
         Scheduler.await(() -> restarting == 0, Scheduler.FOREVER);
     }
 
+    /** Slows the source or one part down for so long that its tables may become stale. */
+    void delayUntilStale() {
+        if (time.oneIn(2)) {
+            strike(Kind.SLOW_SOURCE, world.machines().get(0), "", UNTIL_STALE_MS);
+        } else {
+            slowDown(time.anyOf(world.layout().parts()), VERY_SLOW_COMMIT_MS_MAX);
+        }
+        Scheduler.pause(UNTIL_STALE_MS);
+        world.events().disarm();
+    }
+
     /** Makes each commit of one part slow, so that the others get ahead of it. */
-    private void slowDown(String part) {
+    private void slowDown(String part, long commitMsMax) {
         world.events().tell(part + " is slow");
         world.events().count("fault: a slow part");
         world.events().delayWith(moment -> {
             if ((moment == Moment.BEFORE_LOG_COMMIT || moment == Moment.BEFORE_TARGET_COMMIT) && isThreadOf(part)) {
-                Scheduler.pause(world.drawMs(SLOW_COMMIT_MS_MAX));
-                if (world.layout().jobs().contains(part)) {
-                    world.excuses().onSlowStep(time.nowMs());
+                long pauseMs = world.drawMs(commitMsMax);
+                // A job's step may have many commits, so short pauses add up.
+                if (commitMsMax > SLOW_COMMIT_MS_MAX || world.layout().jobs().contains(part)) {
+                    world.excuses().onOpenStepUntil(time.nowMs() + pauseMs);
                 }
+                Scheduler.pause(pauseMs);
             }
         });
     }

@@ -34,6 +34,7 @@ public record Layout(
     public static final String SOURCE = "shop";
     public static final String SINK = "report";
     public static final long STALE_MS = 20_000;
+    public static final long COMPARISON_PAUSE_MS = 5_000;
 
     private static final int SMALL_BATCH_ROWS = 3;
     private static final long LOG_LAG_MS = 700;
@@ -85,7 +86,7 @@ public record Layout(
                 parallelism: %d
                 stale: %ds
                 sources:
-                  %s: {url: "%s", mirror: true, follow: true, every: 5s, config: {batch.max.rows: %d}}
+                  %s: {url: "%s", mirror: true, follow: true, every: %ds, config: {batch.max.rows: %d}}
                 sinks:
                   %s: {url: "%s", from: [%s], config: {batch.size: %d}}
                 """.formatted(
@@ -94,6 +95,7 @@ public record Layout(
                         STALE_MS / 1_000,
                         SOURCE,
                         Server.urlOf(SOURCE),
+                        COMPARISON_PAUSE_MS / 1_000,
                         batchRows,
                         SINK,
                         Server.urlOf(SINK),

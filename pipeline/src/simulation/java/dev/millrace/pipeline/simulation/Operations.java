@@ -39,7 +39,7 @@ final class Operations {
         Map<String, Act> acts = new HashMap<>();
         acts.put("pause and resume", this::pauseAndResume);
         acts.put("reload", () -> rewind(Action.RELOAD, Layout.SOURCE));
-        acts.put("change a key", workload::changeKey);
+        acts.put("change a key", () -> alter(workload::changeKey));
         if (!world.layout().jobs().isEmpty()) {
             acts.put(
                     "recompute",
@@ -79,6 +79,15 @@ final class Operations {
         }
     }
 
+    /** Pauses one part for so long that its tables become stale. */
+    void pauseUntilStale() throws InterruptedException {
+        String part = time.anyOf(world.layout().parts());
+        world.events().count("operation: a long pause");
+        setState(part, time.oneIn(4) ? TargetState.STOPPED : TargetState.PAUSED);
+        Scheduler.pause(Faults.UNTIL_STALE_MS);
+        setState(part, TargetState.RUNNING);
+    }
+
     private void setState(String part, TargetState state) throws InterruptedException {
         world.events().tell(part + " is set to " + state);
         operator.setState(part, state);
@@ -87,12 +96,17 @@ final class Operations {
 
     private void widen() throws SQLException, InterruptedException {
         isWidened = true;
+        alter(workload::widenAmount);
+    }
+
+    /** Changes the orders in a way that the plans of their views do not fit. */
+    private void alter(Act alteration) throws SQLException, InterruptedException {
         boolean recomputes =
-                !world.layout().jobs().isEmpty() && world.run().excuses(KnownFault.WIDENED_COLUMN_SPOILS_VIEW);
+                !world.layout().jobs().isEmpty() && world.run().excuses(KnownFault.OUTDATED_PLAN_SPOILS_VIEW);
         if (recomputes) {
             world.excuses().onOutdatedPlan();
         }
-        workload.widenAmount();
+        alteration.run();
         if (recomputes) {
             Scheduler.pause(world.drawMs(PAUSE_MS_MAX / 4));
             world.events().tell("apply --recompute");

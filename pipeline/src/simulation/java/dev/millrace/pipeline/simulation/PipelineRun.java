@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 public final class PipelineRun implements Function<Run, Outcome> {
 
     private static final int OPERATIONS_MAX = 2;
+    private static final int RUNS_PER_LONG_DELAY = 12;
     private static final long GAP_MS_MAX = 8_000;
     private static final long TRANSACTION_GAP_MS_MAX = 2_500;
     private static final long LOOK_MS = 250;
@@ -86,24 +87,35 @@ public final class PipelineRun implements Function<Run, Outcome> {
         Timeline time = world.time();
         var faults = new Faults(world, operator);
         var operations = new Operations(world, operator, workload);
-        var busy = new AtomicInteger(2);
-        world.spawn("faults", () -> {
-            faults.play();
+        List<World.Work> troubles = drawTroubles(world, faults, operations);
+        var busy = new AtomicInteger(troubles.size());
+        troubles.forEach(trouble -> world.spawn("trouble", () -> {
+            trouble.run();
             busy.decrementAndGet();
-        });
-        world.spawn("operations", () -> {
-            for (int left = time.random().nextInt(OPERATIONS_MAX + 1); left > 0; left--) {
-                Scheduler.pause(world.drawMs(GAP_MS_MAX));
-                operations.perform();
-            }
-            busy.decrementAndGet();
-        });
+        }));
         do {
             Scheduler.pause(time.oneIn(2) ? time.random().nextInt(20) : world.drawMs(TRANSACTION_GAP_MS_MAX));
             if (!faults.isSourceQuiet()) {
                 workload.transact();
             }
         } while (busy.get() > 0 || !time.oneIn(3));
+    }
+
+    /** Returns what happens beside the traffic. A long delay comes alone, since any further fault would hide whether the verdicts notice it. */
+    private static List<World.Work> drawTroubles(World world, Faults faults, Operations operations) {
+        if (world.time().oneIn(RUNS_PER_LONG_DELAY)) {
+            World.Work delay = world.time().oneIn(3) ? operations::pauseUntilStale : faults::delayUntilStale;
+            return List.of(() -> {
+                Scheduler.pause(world.time().oneIn(2) ? 0 : world.drawMs(GAP_MS_MAX));
+                delay.run();
+            });
+        }
+        return List.of(faults::play, () -> {
+            for (int left = world.time().random().nextInt(OPERATIONS_MAX + 1); left > 0; left--) {
+                Scheduler.pause(world.drawMs(GAP_MS_MAX));
+                operations.perform();
+            }
+        });
     }
 
     private static void awaitHealth(World world, StateCheck states, VerdictCheck verdicts) {

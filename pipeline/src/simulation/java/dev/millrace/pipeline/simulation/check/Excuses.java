@@ -58,7 +58,7 @@ public final class Excuses {
         return isSplit;
     }
 
-    /** Notes that the jobs have the plans of former types, until the operator computes them again. */
+    /** Notes that the jobs have plans for former types or keys, until the operator computes them again. */
     public void onOutdatedPlan() {
         hasOutdatedPlan = true;
     }
@@ -70,10 +70,10 @@ public final class Excuses {
         }
     }
 
-    /** Notes that a commit of a slow job has kept its step open until now. */
-    public void onSlowStep(long nowMs) {
+    /** Notes that a slow commit keeps the step of its part open. */
+    public void onOpenStepUntil(long endMs) {
         if (excuses(KnownFault.OPEN_STEP_COUNTS_AS_DONE)) {
-            waitEndsMs.add(nowMs);
+            silentUntilMs = Math.max(silentUntilMs, endMs);
         }
     }
 
@@ -98,6 +98,12 @@ public final class Excuses {
         return !layout.hasLog() || (layout.hasPayments() && excuses(KnownFault.COMPARED_TABLE_HIDES_DELAY));
     }
 
+    /** Returns the time that a compared table's "as of" may skip when its rows move on: they have waited for the next comparison. */
+    long jumpMs(String table) {
+        boolean isCompared = !layout.hasLog() || table.equals(Workload.PAYMENTS) || table.equals(View.PAID.table());
+        return isCompared && excuses(KnownFault.AS_OF_JUMPS_FORWARD) ? Layout.COMPARISON_PAUSE_MS : 0;
+    }
+
     boolean excuses(KnownFault fault) {
         return run.excuses(fault);
     }
@@ -107,7 +113,7 @@ public final class Excuses {
         boolean tears = layout.hasLog() && excuses(KnownFault.COMPARED_TABLE_TEARS_JOIN);
         // Beside a log, a comparison reads its pages without a snapshot.
         return (table.equals(View.LINES.table()) && hasOutdatedPlan)
-                || (tears && table.equals(View.PAID.table()))
+                || (table.equals(View.PAID.table()) && (tears || hasOutdatedPlan))
                 || (tears && table.equals(Workload.PAYMENTS) && layout.readsInPages());
     }
 }

@@ -2,8 +2,11 @@ package dev.millrace.pipeline.simulation.result;
 
 /** Faults of the product that are not mended yet. A run excuses them, and {@code BrokenRulesTest} shows that it finds each without the excuse. */
 public enum KnownFault {
-    /** A view keeps its plan when a column gets another type, and stays green. The excuse is that the operator computes it again. */
-    WIDENED_COLUMN_SPOILS_VIEW(Invariant.WHOLE_STATES),
+    /**
+     * A view keeps its plan when a column gets another type or its input another key, and stays green. With a former key, two rows share one key
+     * of the view, so the deletion of one takes the other too. The excuse is that the operator computes the view again, as the manual demands.
+     */
+    OUTDATED_PLAN_SPOILS_VIEW(Invariant.WHOLE_STATES),
 
     /** Each part adds only its own delay to "as of", so that time jumps forward when waiting records move on to the next part. */
     AS_OF_JUMPS_FORWARD(Invariant.TRUE_VERDICTS),
@@ -14,7 +17,7 @@ public enum KnownFault {
     /** A mirror has one delay for all tables, and that of a compared table is no reason for {@code behind}. So its logged tables stay current too. */
     COMPARED_TABLE_HIDES_DELAY(Invariant.TRUE_VERDICTS),
 
-    /** A job's input counts as handled before its step has ended, so a job with long steps is not behind. */
+    /** The input of a mirror, job or sink counts as handled before it is committed, so a part with slow commits or long steps is not behind. */
     OPEN_STEP_COUNTS_AS_DONE(Invariant.TRUE_VERDICTS),
 
     /** The tables of a halted mirror count as loading, so they never become stale. */
