@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
@@ -97,6 +98,7 @@ class QueriesIT {
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void views_over_a_mirror_equal_the_databases_answer_through_kills() throws IOException {
         createShop();
         for (int start = 0; start < 2; start++) {

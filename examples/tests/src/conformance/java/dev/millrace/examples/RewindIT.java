@@ -47,6 +47,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -661,6 +662,7 @@ class RewindIT {
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void a_mirror_sends_its_rows_again() throws Throwable {
         try (var postgres = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
             // The table without a key is compared.

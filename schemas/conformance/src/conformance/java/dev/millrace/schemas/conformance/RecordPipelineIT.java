@@ -2,6 +2,7 @@ package dev.millrace.schemas.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.Sample;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a job without serdes between two CSV files and a table that the JDBC sink creates. */
 @Tag("long")
@@ -51,8 +52,13 @@ class RecordPipelineIT {
     @TempDir
     Path folder;
 
+    /** Avro is the default. */
+    static List<String> formats() {
+        return Sample.isWhole() ? List.of("format: avro", "format: json", "") : List.of("format: json", "");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"format: avro", "format: json", ""})
+    @MethodSource("formats")
     void sums_orders_by_the_country_of_their_customer(String format) throws Exception {
         assertSums(PIPELINE + format);
     }
