@@ -55,6 +55,35 @@ class EvidenceTest {
     }
 
     @Nested
+    class WithStatus202 {
+
+        @ParameterizedTest
+        @ValueSource(strings = {"[]", "[{'id':1}]"})
+        void a_mirror_deletes_none_until_that_status_is_called_harmless(String unfinished) throws Exception {
+            var source = mirror("/");
+            serve("ROWS");
+            source.list();
+            api.answers = call -> Reply.of(202, unfinished);
+
+            source.list();
+            assertDoubt(source, "status 202");
+
+            source.settings.put("http.ignore", "202");
+            source.list();
+            assertWhole(source);
+        }
+
+        @Test
+        void an_answer_without_a_list_is_requested_again() throws Exception {
+            var source = mirror("/");
+            api.answers = call -> api.calls.size() < 3 ? Reply.of(202, "{}") : Reply.of(200, TWO_ROWS);
+
+            assertThat(source.list()).containsExactly("id=1", "id=2");
+            assertWhole(source);
+        }
+    }
+
+    @Nested
     class AfterGoodAnswers {
 
         @ParameterizedTest

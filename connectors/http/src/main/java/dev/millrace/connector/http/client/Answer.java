@@ -32,6 +32,11 @@ public record Answer(URI url, int status, HttpHeaders headers, String body, bool
         return status / 100 == 2;
     }
 
+    /** Returns whether the server has only accepted the request, and still works on it. */
+    public boolean isUnfinished() {
+        return status == 202;
+    }
+
     /** Returns an empty text for a missing header. */
     public String header(String name) {
         return String.join(", ", headers.allValues(name));

@@ -120,6 +120,13 @@ final class Evidence {
         }
     }
 
+    void onUnfinished() {
+        if (!names(Stream.of("202")).isEmpty()) {
+            doubt(Code.INCOMPLETE_TARGET.of(
+                    "Rows or values may be missing, since the status 202 tells that an answer is not finished; list again later, or list 202 in {http.ignore}."));
+        }
+    }
+
     void onNoRows(Map<String, String> answer, Supplier<String> excerpt) {
         waiting.computeIfAbsent(answer, first -> excerpt.get());
         if (waiting.size() >= WAITING_ANSWERS_MAX) {

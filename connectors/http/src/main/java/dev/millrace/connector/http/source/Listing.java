@@ -171,6 +171,9 @@ final class Listing {
     /** Shows an answer to the evidence, before its rows go on. */
     private void judge(Page page) {
         List<ObjectNode> rows = reader.rowsOf(page);
+        if (page.answer().isUnfinished()) {
+            evidence.onUnfinished();
+        }
         String place = page.envelope().placeOfRows();
         boolean isWholeAnswer = place.equals(".");
         Map<String, String> shape = isWholeAnswer ? Map.of() : AnswerShape.of(page.envelope(), page.address(), paging);

@@ -71,7 +71,11 @@ final class PageReader {
 
     private Page pageOf(PageAddress address, Answer answer) throws IOException {
         var envelope = new Envelope(answer, answer.isSuccess() ? bodyOf(answer) : MissingNode.getInstance());
-        return new Page(address, answer, envelope, answer.isSuccess() ? finder.rowsOf(envelope) : null);
+        List<ObjectNode> rows = answer.isSuccess() ? finder.rowsOf(envelope) : null;
+        if (rows == null && answer.isUnfinished()) {
+            throw new IOException("its answer is not ready, " + client.excerpt(answer));
+        }
+        return new Page(address, answer, envelope, rows);
     }
 
     private static JsonNode bodyOf(Answer answer) throws IOException {
