@@ -84,6 +84,28 @@ class EvidenceTest {
     }
 
     @Nested
+    class WithAListAsTheAnswer {
+
+        @Test
+        void a_place_of_the_rows_within_its_items_is_doubted() throws Exception {
+            var source = mirror("/", "http.rows", "labels");
+            serve("[{'id':1,'labels':[{'id':7}]},{'id':2,'labels':[]}]");
+
+            assertThat(source.list()).hasSize(2);
+            assertDoubt(source, "not their field labels");
+        }
+
+        @Test
+        void a_place_that_no_item_has_changes_nothing() throws Exception {
+            var source = mirror("/", "http.rows", "data");
+            serve("ROWS");
+
+            assertThat(source.list()).containsExactly("id=1", "id=2");
+            assertWhole(source);
+        }
+    }
+
+    @Nested
     class AfterGoodAnswers {
 
         @ParameterizedTest

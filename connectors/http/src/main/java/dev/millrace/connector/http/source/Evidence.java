@@ -2,6 +2,7 @@ package dev.millrace.connector.http.source;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.connector.http.json.JsonTrees;
 import dev.millrace.connector.http.paging.AnswerShape;
 import dev.millrace.connector.http.paging.Fact;
 import dev.millrace.rows.Printable;
@@ -86,6 +87,15 @@ final class Evidence {
             doubt(Code.INCOMPLETE_TARGET.of(
                     "The whole answer is taken for one row, though the items of its list {} have the key too; name that list in {http.rows}, or a dot for the whole answer.",
                     rivals));
+        }
+    }
+
+    /** Call it for an answer that is a list itself, to which the user's place of the rows does not apply. */
+    void onPlainList(List<ObjectNode> items, @Nullable String place) {
+        if (place != null && items.stream().anyMatch(item -> JsonTrees.at(item, place).isContainerNode())) {
+            doubt(Code.INCOMPLETE_TARGET.of(
+                    "The answer is a list, so its items are the rows, and not their field {}; remove {http.rows}, and unpack that field in a job.",
+                    Printable.line(place)));
         }
     }
 

@@ -14,6 +14,7 @@ import dev.millrace.connector.http.paging.Paging;
 import dev.millrace.connector.http.paging.PagingProbe;
 import dev.millrace.connector.http.paging.PagingSearch;
 import dev.millrace.connector.http.source.PageReader.Page;
+import dev.millrace.connector.support.SettingValues;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
@@ -185,6 +186,9 @@ final class Listing {
             evidence.onOtherLists(place, reader.otherLists());
         } else if (ofParent.isEmpty()) {
             evidence.onListsWithinRow(reader.otherLists());
+        }
+        if (isWholeAnswer && !reader.isOneRow()) {
+            evidence.onPlainList(rows, SettingValues.text(config.settings, SourceConfig.ROWS));
         }
         if (page.address().body() != null
                 && PageAddress.isGraphQl(page.address().body())) {
