@@ -106,6 +106,46 @@ class EvidenceTest {
     }
 
     @Nested
+    class WithAKeyOnTwoPages {
+
+        private static final String FIRST = "{'data':[{'id':1,'land':'DE'},{'id':2,'land':'DE'}],'next_cursor':'b'}";
+        private static final String SECOND = "{'data':[{'id':2,'land':'FR'},{'id':3,'land':'FR'}],'next_cursor':null}";
+
+        @Test
+        void two_rows_that_both_stay_are_doubted() throws Exception {
+            var source = mirror("/");
+            api.answers = call -> Reply.of(200, call.parameter("cursor") == null ? FIRST : SECOND);
+
+            assertThat(source.list()).hasSize(3);
+            assertDoubt(source, "same key");
+        }
+
+        @Test
+        void a_row_that_has_changed_and_moved_is_usual() throws Exception {
+            var source = mirror("/");
+            api.answers = call -> Reply.of(
+                    200,
+                    call.parameter("cursor") != null
+                            ? SECOND
+                            : api.calls.size() == 1 ? FIRST : FIRST.replace("'id':2", "'id':4"));
+
+            assertThat(source.list()).hasSize(3);
+            assertWhole(source);
+        }
+
+        @Test
+        void an_outage_after_the_last_page_leaves_the_doubt() throws Exception {
+            var source = mirror("/");
+            api.answers = call -> api.calls.size() > 2
+                    ? Reply.of(500, "")
+                    : Reply.of(200, call.parameter("cursor") == null ? FIRST : SECOND);
+
+            assertThat(source.list()).hasSize(3);
+            assertDoubt(source, "same key");
+        }
+    }
+
+    @Nested
     class AfterGoodAnswers {
 
         @ParameterizedTest

@@ -58,7 +58,7 @@ final class Listing {
     private final List<String> ownKey;
 
     private final PageReader reader;
-    private final LongHashSet keys = new LongHashSet();
+    private final ListedKeys keys = new ListedKeys();
 
     // Of the present pass.
     private final Map<PageAddress, String> entityTags = new LinkedHashMap<>();
@@ -107,6 +107,7 @@ final class Listing {
                     || config.paging.kind() == Paging.Kind.NONE
                     || !config.settings.getBoolean(SourceConfig.CHECK_TOTAL)) {
                 evidence.memory.lastPosition = listsAllRows() ? gaps.lastPosition() : 0;
+                doubtKey();
                 return;
             }
             if (!hasKey || pass == PASSES_MAX) {
@@ -144,7 +145,7 @@ final class Listing {
         List<ObjectNode> rows = reader.rowsOf(page);
         if (reader.isOneRow()) {
             judge(page);
-            passOn(rows);
+            passOn(page);
             return;
         }
         var search = new PagingSearch(first, page.envelope(), rows);
@@ -217,7 +218,7 @@ final class Listing {
             PageAddress next = addressAfter(page, first.address(), pageSize);
             boolean hasNews = keysOfPass.addAll(identities(rows, config)) > 0;
             withoutNews = hasNews || isGap(page) ? 0 : withoutNews + 1;
-            passOn(rows);
+            passOn(page);
             Page following = next == null || entityTags.containsKey(next) ? null : fetchAfter(next, rows, pageSize);
             if (following == null) {
                 // An export by time ends with a short page that leads to itself.
@@ -310,6 +311,13 @@ final class Listing {
         }
     }
 
+    private void doubtKey() throws InterruptedException {
+        if (keys.mayHideRows(reader)) {
+            evidence.doubt(Code.INCOMPLETE_TARGET.of(
+                    "Rows may be missing, since two pages have different rows with the same key; choose other {key.fields}."));
+        }
+    }
+
     private void doubtIgnoredParameter(LonePage page) {
         if (page.rows().size() > 1 || !evidence.names(page.hints().stream()).isEmpty()) {
             evidence.doubt(SinglePageCheck.doubt(Text.of("the API ignores the parameter ", paging.parameter())));
@@ -336,21 +344,21 @@ final class Listing {
             boolean hasGone = i > 0 && BEYOND_END.contains(page.answer().status());
             if (page.answer().status() != 304 && !hasGone) {
                 judge(page);
-                passOn(reader.rowsOf(page));
+                passOn(page);
             }
         }
     }
 
-    private void passOn(List<ObjectNode> rows) throws InterruptedException {
+    private void passOn(Page page) throws InterruptedException {
         Map<Long, ObjectNode> ofPage = new HashMap<>();
         List<ObjectNode> fresh = new ArrayList<>();
-        for (ObjectNode listed : rows) {
+        for (ObjectNode listed : reader.rowsOf(page)) {
             ObjectNode row = withParent(listed);
             long key = identity(row, config.rows.key());
             if (!row.equals(ofPage.computeIfAbsent(key, first -> row))) {
                 throw Code.MISSING_KEY.error("two rows of one page have the same key; choose other {key.fields}");
             }
-            if (config.rows.key().isEmpty() || keys.add(key)) {
+            if (config.rows.key().isEmpty() || keys.add(key, listed, page.address())) {
                 fresh.add(row);
             }
         }

@@ -219,7 +219,7 @@ public final class SourceConfig {
                         1_000_000,
                         ConfigDef.Range.between(1, 100_000_000),
                         Importance.LOW,
-                        "The most rows of a listing. Each takes about 150 bytes of the heap.")
+                        "The most rows of a listing. Each takes about 180 bytes of the heap.")
                 .define(
                         CURSOR,
                         ConfigDef.Type.STRING,
