@@ -119,6 +119,19 @@ class SourceTest {
     }
 
     @Test
+    void the_values_of_an_object_are_rows_with_their_names() throws Exception {
+        api.answers = call -> Reply.of(
+                200,
+                call.parameter("cursor") == null
+                        ? "{'a':{'days':{'mon':{'next':'x'},'tue':{'_key':'own'}}},'next_cursor':'b'}"
+                        : "{'a':{'days':{'wed':5}},'next_cursor':null}");
+        var source = new FakeSource(api.url("/"), "http.rows", "a.days.*", "key.fields", "_key");
+
+        assertThat(source.list()).containsExactly("next=x,_key=mon", "_key=tue,_key_=own", "_key=wed,value=5");
+        assertThat(source.warnings).isEmpty();
+    }
+
+    @Test
     void describes_the_table_from_its_first_pages() {
         serve("{'data':[{'id':1,'note':null,'at':5}],'next':'/more'}");
 

@@ -77,6 +77,18 @@ public final class JsonTrees {
                 : at(node.path(path.substring(0, dot)), path.substring(dot + 1));
     }
 
+    /** Adds a field to a row. A field of the row with the same name gets underscores at its end. */
+    public static ObjectNode add(ObjectNode row, String name, JsonNode value) {
+        String free = name;
+        while (row.has(free)) {
+            free += "_";
+        }
+        if (row.has(name)) {
+            row.set(free, row.get(name));
+        }
+        return row.set(name, value);
+    }
+
     /** Returns the text of the value at a path; null if it is null or missing. */
     public static @Nullable String textAt(JsonNode node, String path) {
         JsonNode value = at(node, path);

@@ -3,6 +3,7 @@ package dev.millrace.connector.http.paging;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connector.http.json.JsonTrees;
@@ -26,15 +27,47 @@ public final class RowFinder {
 
     private static final Pattern NOTES = Pattern.compile(".*(?:err|warn|message|fault).*");
 
+    /** Ends the path of an object whose values are the rows. */
+    private static final String EACH_VALUE = ".*";
+
+    private static final String NAME_OF_VALUE = "_key";
+
     private final List<String> key;
+    private final boolean hasNamedRows;
     private @Nullable String path;
     private boolean isOneRow;
     private List<String> otherLists = List.of();
 
     /** @param path null to search for it */
     public RowFinder(@Nullable String path, List<String> key) {
-        this.path = path;
+        this.hasNamedRows = path != null && path.endsWith(EACH_VALUE);
+        this.path = path == null ? null : path.replaceFirst(Pattern.quote(EACH_VALUE) + "$", "");
         this.key = key;
+    }
+
+    /** Turns an object whose values are the rows into their list, so that their fields don't pass for facts about the paging. */
+    public JsonNode withRowsAsList(JsonNode body) {
+        return hasNamedRows ? withListAt(body, path + ".") : body;
+    }
+
+    /** @param place each of its names ends in a dot */
+    private static JsonNode withListAt(JsonNode node, String place) {
+        if (place.isEmpty() && node.isObject()) {
+            ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+            node.forEachEntry((name, value) -> rows.add(JsonTrees.add(asRow(value), NAME_OF_VALUE, rows.textNode(name))));
+            return rows;
+        }
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            String step = field.getKey() + ".";
+            if (place.startsWith(step)) {
+                field.setValue(withListAt(field.getValue(), place.substring(step.length())));
+            }
+        }
+        return node;
+    }
+
+    private static ObjectNode asRow(JsonNode value) {
+        return value instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode().set("value", value);
     }
 
     /** Returns null if the answer has no list of rows, or tells a failure. A single value becomes the field {@code value} of a row. */
@@ -53,9 +86,7 @@ public final class RowFinder {
         answer.onRowsAt(place);
         return (isOneRow ? Stream.of(found) : found.valueStream())
                 .map(row -> !hasKey(row) && hasKey(row.path("node")) ? row.path("node") : row) // An edge of GraphQL.
-                .map(row -> row instanceof ObjectNode object
-                        ? object
-                        : JsonNodeFactory.instance.objectNode().<ObjectNode>set("value", row))
+                .map(RowFinder::asRow)
                 .toList();
     }
 

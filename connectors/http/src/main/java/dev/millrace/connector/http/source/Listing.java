@@ -6,6 +6,7 @@ import com.carrotsearch.hppc.LongHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connector.http.client.ApiClient;
+import dev.millrace.connector.http.json.JsonTrees;
 import dev.millrace.connector.http.json.SentRows;
 import dev.millrace.connector.http.paging.AnswerShape;
 import dev.millrace.connector.http.paging.LonePage;
@@ -367,16 +368,7 @@ final class Listing {
 
     private ObjectNode withParent(ObjectNode listed) {
         ObjectNode row = ofParent.isEmpty() ? listed : listed.objectNode().setAll(listed);
-        ofParent.forEach((column, value) -> {
-            String free = column;
-            while (row.has(free)) {
-                free += "_";
-            }
-            if (row.has(column)) {
-                row.set(free, row.get(column));
-            }
-            row.set(column, value);
-        });
+        ofParent.forEach((column, value) -> JsonTrees.add(row, column, value));
         return row;
     }
 

@@ -70,7 +70,8 @@ final class PageReader {
     }
 
     private Page pageOf(PageAddress address, Answer answer) throws IOException {
-        var envelope = new Envelope(answer, answer.isSuccess() ? bodyOf(answer) : MissingNode.getInstance());
+        JsonNode body = answer.isSuccess() ? finder.withRowsAsList(bodyOf(answer)) : MissingNode.getInstance();
+        var envelope = new Envelope(answer, body);
         List<ObjectNode> rows = answer.isSuccess() ? finder.rowsOf(envelope) : null;
         if (rows == null && answer.isUnfinished()) {
             throw new IOException("its answer is not ready, " + client.excerpt(answer));

@@ -168,7 +168,7 @@ public final class SourceConfig {
                         ConfigDef.Type.STRING,
                         null,
                         Importance.MEDIUM,
-                        "The path of the rows in an answer, such as data.items; a dot for the whole answer.")
+                        "The path of the rows in an answer, such as data.items; data.* for the values of an object; a dot for the whole answer.")
                 .define(
                         KIND,
                         ConfigDef.Type.STRING,
