@@ -10,6 +10,7 @@ import dev.millrace.rows.contract.Table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -106,6 +107,30 @@ class SourceTest {
         assertThat(api.calls).extracting(call -> call.url().toString()).contains("/teams/a%2Fb%3Fc/users");
         source.settings.put("key.fields", "id");
         assertThatThrownBy(source::list).hasMessageContaining("two parents");
+    }
+
+    @Test
+    void a_parent_without_a_value_for_the_url_may_be_left_out() throws Exception {
+        api.answers = call -> Reply.of(
+                200,
+                call.url().getPath().equals("/users") ? "[{'team':null},{'n':1},{'team':'a'}]" : "[{'id':1}]");
+        var source = new FakeSource(api.url("/teams/{team}"), "parent.http.url", api.url("/users"));
+        assertThatThrownBy(source::list).hasMessageContainingAll("field team", "http.skip.missing");
+
+        source.settings.put("http.skip.missing", "true");
+        assertThat(source.list()).containsExactly("id=1,parent_team=a");
+        assertThat(source.warnings).isEmpty();
+    }
+
+    @Test
+    void a_mirror_deletes_no_children_if_all_parents_are_left_out() throws Exception {
+        serve("[{'team':'a'}]");
+        var source = new FakeSource(api.url("/teams/{taem}"), "parent.http.url", api.url("/users"));
+        source.settings.putAll(Map.of("http.skip.missing", "true", "mirror.enable", "true"));
+
+        assertThat(source.list()).isEmpty();
+        assertThat(source.warnings).singleElement().asString().contains("taem");
+        assertThat(source.deletes()).isFalse();
     }
 
     @Test

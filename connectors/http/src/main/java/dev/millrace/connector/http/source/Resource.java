@@ -17,7 +17,10 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +70,14 @@ final class Resource {
             return evidence.end();
         }
         var asked = new LongHashSet();
+        Set<String> emptyFields = new TreeSet<>();
         Problem ofParent = parent.list(Cursors.NONE, parents -> {
             for (ObjectNode row : parents) {
+                List<String> lacking = fieldsLackingIn(row);
+                if (!lacking.isEmpty()) {
+                    emptyFields.addAll(lacking);
+                    continue;
+                }
                 Map<String, JsonNode> columns = new LinkedHashMap<>();
                 config.parentColumns.forEach((column, field) -> columns.put(column, JsonTrees.at(row, field)));
                 long hash = SentRows.hash(columns.toString());
@@ -77,8 +86,26 @@ final class Resource {
                 }
             }
         });
+        if (asked.isEmpty() && !emptyFields.isEmpty()) {
+            evidence.doubt(Code.INCOMPLETE_TARGET.of(
+                    "No children are read, since no parent has a value in {}; check that name in {http.url}.",
+                    String.join(", ", emptyFields)));
+        }
         Problem own = evidence.end();
         return ofParent != null ? ofParent : own;
+    }
+
+    /** Returns the request's fields for which a parent has no value. Fails unless such a parent may be left out. */
+    private List<String> fieldsLackingIn(JsonNode parentRow) {
+        List<String> lacking = config.parentColumns.values().stream()
+                .filter(field -> JsonTrees.textAt(parentRow, field) == null)
+                .toList();
+        if (!lacking.isEmpty() && !config.settings.getBoolean(SourceConfig.SKIP_MISSING)) {
+            throw Code.INVALID_SETTING.error(
+                    "field {} is null or missing in a parent, and the request needs it; correct {http.url}, or set {http.skip.missing=true} to leave such parents out",
+                    lacking.get(0));
+        }
+        return lacking;
     }
 
     private PageAddress addressOf(@Nullable String cursor, JsonNode parentRow) {

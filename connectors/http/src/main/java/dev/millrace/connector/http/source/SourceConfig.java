@@ -251,7 +251,7 @@ public final class SourceConfig {
                         ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.LOW,
-                        "Whether the status 404 or 410 means that a parent has no children.")
+                        "Whether a parent has no children if it lacks a value for the request, or gets the status 404 or 410.")
                 .define(
                         SAMPLE_PAGES,
                         ConfigDef.Type.INT,
