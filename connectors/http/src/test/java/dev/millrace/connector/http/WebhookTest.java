@@ -8,8 +8,10 @@ import dev.millrace.connector.contract.SettingsTable;
 import dev.millrace.connector.http.hook.HookBatches;
 import dev.millrace.connector.http.hook.HookConfig;
 import dev.millrace.connector.http.hook.Inbox;
+import dev.millrace.connector.http.json.SentRows;
 import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.RequestReceiver;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -108,6 +110,50 @@ class WebhookTest {
 
         assertThat(worker.rows()).hasSize(2_300).doesNotHaveDuplicates();
         assertThat(worker.offsets).hasSizeLessThan(6);
+    }
+
+    /** Returns the warnings about a request. */
+    private List<String> warningsAbout(String body) throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        WarningListener.OF_THREAD.set((warning, log) -> warnings.add(warning.toString()));
+        try {
+            assertThat(postAndCommit(body)).isEqualTo(200);
+        } finally {
+            WarningListener.OF_THREAD.remove();
+        }
+        return warnings;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id", "header:X-Delivery"})
+    void warns_of_a_repeated_id_only_if_its_content_differs(String id) throws Exception {
+        worker.settings.put("webhook.id", id);
+        start();
+        assertThat(warningsAbout("[{'id':1,'state':'open'},{'id':2}]")).isEmpty();
+        start();
+
+        assertThat(warningsAbout("[{'id':1, 'state':'open'}, {'id':2}]")).isEmpty();
+        assertThat(warningsAbout("{'id':1,'state':'paid'}")).singleElement().asString().contains("other content");
+        assertThat(worker.rows()).containsExactly("id=1,state=open", "id=2");
+    }
+
+    @Test
+    void warns_of_two_events_with_one_id_in_a_request() throws Exception {
+        start();
+
+        assertThat(warningsAbout("[{'id':1,'state':'open'},{'id':1,'state':'paid'}]")).hasSize(1);
+        assertThat(worker.rows()).containsExactly("id=1,state=open");
+    }
+
+    @Test
+    void an_id_that_is_stored_without_its_content_drops_repeats_without_a_warning() throws Exception {
+        var stored = new SentRows(StoredOffsets.NONE);
+        stored.append(SentRows.hash("1"), 0);
+        worker.commit(stored.takeOffsets());
+        start();
+
+        assertThat(warningsAbout("{'id':1}")).isEmpty();
+        assertThat(worker.rows()).isEmpty();
     }
 
     @Test

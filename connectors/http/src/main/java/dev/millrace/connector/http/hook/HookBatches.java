@@ -1,7 +1,6 @@
 package dev.millrace.connector.http.hook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.http.json.JsonRecords;
@@ -13,15 +12,16 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.contract.RequestReceiver;
 import dev.millrace.rows.contract.RequestReceiver.Reply;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -37,6 +37,9 @@ public final class HookBatches {
     /** By default, GitHub sends its JSON as this field of a form. */
     private static final String IN_FORM = "payload=";
 
+    /** The offsets of an earlier release have this in place of an event's hash. */
+    private static final long UNKNOWN_CONTENT = 0;
+
     private final JsonRecords records;
     private final SentRows sent;
     private final @Nullable String id;
@@ -44,6 +47,7 @@ public final class HookBatches {
     private final Map<CompletableFuture<Reply>, Reply> replies = new HashMap<>();
 
     private int uncommitted;
+    private boolean hasWarned;
 
     public HookBatches(HookConfig config, OffsetStorageReader offsets) {
         this.records = new JsonRecords(config.rows, offsets);
@@ -86,18 +90,36 @@ public final class HookBatches {
     private List<SourceRecord> recordsOf(Inbox.Delivery delivery) throws ValueException {
         List<JsonNode> events = eventsIn(delivery.body());
         List<String> fresh = new ArrayList<>();
-        Set<Long> ids = new LinkedHashSet<>();
-        for (JsonNode event : events) {
-            Long hash = id == null ? null : SentRows.hash(idOf(id, delivery.request(), event));
-            if (hash == null
-                    || (!sent.has(hash, 0)
-                            && (ids.add(hash) || requireNonNull(id).startsWith(IN_HEADER)))) {
-                fresh.add(event.toString());
+        Map<Long, Long> contents = new LinkedHashMap<>();
+        // An id in a header stands for all events of its request.
+        List<List<JsonNode>> groups = id != null && id.startsWith(IN_HEADER) && !events.isEmpty()
+                ? List.of(events)
+                : events.stream().map(List::of).toList();
+        for (List<JsonNode> group : groups) {
+            if (id == null || isNew(idOf(id, delivery.request(), group.get(0)), group, contents)) {
+                group.forEach(event -> fresh.add(event.toString()));
             }
         }
         List<SourceRecord> made = records.of(fresh);
-        ids.forEach(hash -> sent.append(hash, 0));
+        contents.forEach(sent::append);
         return made;
+    }
+
+    /** @param contents the hashes of the request's new events by those of their ids; it takes those of a further one */
+    private boolean isNew(String ownId, List<JsonNode> events, Map<Long, Long> contents) {
+        long key = SentRows.hash(ownId);
+        long content = SentRows.hash(events.toString());
+        if (!sent.knows(key) && contents.putIfAbsent(key, content) == null) {
+            return true;
+        }
+        boolean isRepeat =
+                sent.has(key, content) || sent.has(key, UNKNOWN_CONTENT) || Objects.equals(contents.get(key), content);
+        if (!isRepeat && !hasWarned) {
+            hasWarned = true;
+            Code.LEFT_OUT.warn(
+                    "Events are dropped that have the id of an earlier one, but other content; if they are no repeats, name a unique id in {webhook.id}, or remove it.");
+        }
+        return false;
     }
 
     private static String idOf(String place, RequestReceiver.Request request, JsonNode event) throws ValueException {
