@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.excel.TestWorkbook.Xml;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -86,6 +89,22 @@ class FurtherRunsTest {
 
         runs.settings.put("mirror.enable", "true");
         assertThatThrownBy(() -> runs.read(withRows(null, 20))).hasMessageEndingWith("correct it");
+    }
+
+    @Test
+    void a_repeated_key_gets_a_warning_also_if_an_earlier_run_has_read_its_first_row() throws Exception {
+        runs.settings.putAll(Map.of("key.fields", "amount", "malformed.rows", "dead-letter", "malformed.rows.topic", "bad"));
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        WarningListener.OF_THREAD.set((warning, log) -> warnings.add(warning.toString()));
+        try {
+            runs.read(withRows(10, null, null, 20));
+            assertThat(warnings).isEmpty();
+
+            assertThat(runs.read(withRows(10, null, null, 20, 10))).containsExactly("{id=5, amount=10}");
+            assertThat(warnings).singleElement().asString().contains("rows 2 and 6 have the same key");
+        } finally {
+            WarningListener.OF_THREAD.remove();
+        }
     }
 
     @Test

@@ -27,6 +27,7 @@ final class SheetReader {
     private final ExcelConfig config;
     private final SheetTable table;
     private final Consumer<List<SourceEvent>> output;
+    private final SheetKeys keys;
     private final CRC32C checksum = new CRC32C();
     private final List<SourceRecord> batch = new ArrayList<>();
 
@@ -37,6 +38,7 @@ final class SheetReader {
         this.config = config;
         this.table = table;
         this.output = output;
+        this.keys = new SheetKeys(table, config.key());
         this.records = new SheetRecords(config, table);
         this.offset = new SheetOffset(0, 0, records.place, table.headerEnd());
     }
@@ -65,6 +67,7 @@ final class SheetReader {
         } finally {
             send(); // The rows above a bad one arrive too.
         }
+        keys.warnOfRepeat(records.place);
         return offset;
     }
 
@@ -96,6 +99,7 @@ final class SheetReader {
                 }
             }
             checksum.update('\n');
+            keys.add(row);
             offset = new SheetOffset(offset.rows + 1, checksum.getValue(), records.place, row.number());
         }
         return row;
