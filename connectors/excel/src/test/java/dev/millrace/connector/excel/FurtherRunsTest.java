@@ -93,7 +93,8 @@ class FurtherRunsTest {
 
     @Test
     void a_repeated_key_gets_a_warning_also_if_an_earlier_run_has_read_its_first_row() throws Exception {
-        runs.settings.putAll(Map.of("key.fields", "amount", "malformed.rows", "dead-letter", "malformed.rows.topic", "bad"));
+        runs.settings.putAll(
+                Map.of("key.fields", "amount", "malformed.rows", "dead-letter", "malformed.rows.topic", "bad"));
         List<String> warnings = new CopyOnWriteArrayList<>();
         WarningListener.OF_THREAD.set((warning, log) -> warnings.add(warning.toString()));
         try {

@@ -112,8 +112,7 @@ class SourceTest {
     @Test
     void a_parent_without_a_value_for_the_url_may_be_left_out() throws Exception {
         api.answers = call -> Reply.of(
-                200,
-                call.url().getPath().equals("/users") ? "[{'team':null},{'n':1},{'team':'a'}]" : "[{'id':1}]");
+                200, call.url().getPath().equals("/users") ? "[{'team':null},{'n':1},{'team':'a'}]" : "[{'id':1}]");
         var source = new FakeSource(api.url("/teams/{team}"), "parent.http.url", api.url("/users"));
         assertThatThrownBy(source::list).hasMessageContainingAll("field team", "http.skip.missing");
 

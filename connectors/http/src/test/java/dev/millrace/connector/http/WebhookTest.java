@@ -133,7 +133,10 @@ class WebhookTest {
         start();
 
         assertThat(warningsAbout("[{'id':1, 'state':'open'}, {'id':2}]")).isEmpty();
-        assertThat(warningsAbout("{'id':1,'state':'paid'}")).singleElement().asString().contains("other content");
+        assertThat(warningsAbout("{'id':1,'state':'paid'}"))
+                .singleElement()
+                .asString()
+                .contains("other content");
         assertThat(worker.rows()).containsExactly("id=1,state=open", "id=2");
     }
 
@@ -141,7 +144,8 @@ class WebhookTest {
     void warns_of_two_events_with_one_id_in_a_request() throws Exception {
         start();
 
-        assertThat(warningsAbout("[{'id':1,'state':'open'},{'id':1,'state':'paid'}]")).hasSize(1);
+        assertThat(warningsAbout("[{'id':1,'state':'open'},{'id':1,'state':'paid'}]"))
+                .hasSize(1);
         assertThat(worker.rows()).containsExactly("id=1,state=open");
     }
 

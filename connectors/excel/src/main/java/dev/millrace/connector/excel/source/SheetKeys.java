@@ -28,10 +28,12 @@ final class SheetKeys {
 
     /** Ignores a row without a whole key, which is a bad row. */
     void add(SheetRow row) {
-        if (columns.isEmpty() || columns.stream().map(row::get).anyMatch(cell -> SheetRow.isBlank(cell) || cell instanceof BadCell)) {
+        if (columns.isEmpty()
+                || columns.stream().map(row::get).anyMatch(cell -> SheetRow.isBlank(cell) || cell instanceof BadCell)) {
             return;
         }
-        String key = columns.stream().map(column -> row.get(column) + "\0").toList().toString();
+        String key =
+                columns.stream().map(column -> row.get(column) + "\0").toList().toString();
         UUID digest = UUID.nameUUIDFromBytes(key.getBytes(UTF_8));
         hashes.add(digest.getMostSignificantBits() ^ digest.getLeastSignificantBits());
         rowNumbers.add(row.number());

@@ -54,7 +54,8 @@ public final class RowFinder {
     private static JsonNode withListAt(JsonNode node, String place) {
         if (place.isEmpty() && node.isObject()) {
             ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-            node.forEachEntry((name, value) -> rows.add(JsonTrees.add(asRow(value), NAME_OF_VALUE, rows.textNode(name))));
+            node.forEachEntry(
+                    (name, value) -> rows.add(JsonTrees.add(asRow(value), NAME_OF_VALUE, rows.textNode(name))));
             return rows;
         }
         for (Map.Entry<String, JsonNode> field : node.properties()) {
@@ -67,7 +68,9 @@ public final class RowFinder {
     }
 
     private static ObjectNode asRow(JsonNode value) {
-        return value instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode().set("value", value);
+        return value instanceof ObjectNode object
+                ? object
+                : JsonNodeFactory.instance.objectNode().set("value", value);
     }
 
     /** Returns null if the answer has no list of rows, or tells a failure. A single value becomes the field {@code value} of a row. */

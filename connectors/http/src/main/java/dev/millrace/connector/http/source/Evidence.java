@@ -92,7 +92,8 @@ final class Evidence {
 
     /** Call it for an answer that is a list itself, to which the user's place of the rows does not apply. */
     void onPlainList(List<ObjectNode> items, @Nullable String place) {
-        if (place != null && items.stream().anyMatch(item -> JsonTrees.at(item, place).isContainerNode())) {
+        if (place != null
+                && items.stream().anyMatch(item -> JsonTrees.at(item, place).isContainerNode())) {
             doubt(Code.INCOMPLETE_TARGET.of(
                     "The answer is a list, so its items are the rows, and not their field {}; remove {http.rows}, and unpack that field in a job.",
                     Printable.line(place)));
@@ -132,8 +133,9 @@ final class Evidence {
 
     void onUnfinished() {
         if (!names(Stream.of("202")).isEmpty()) {
-            doubt(Code.INCOMPLETE_TARGET.of(
-                    "Rows or values may be missing, since the status 202 tells that an answer is not finished; list again later, or list 202 in {http.ignore}."));
+            doubt(
+                    Code.INCOMPLETE_TARGET.of(
+                            "Rows or values may be missing, since the status 202 tells that an answer is not finished; list again later, or list 202 in {http.ignore}."));
         }
     }
 

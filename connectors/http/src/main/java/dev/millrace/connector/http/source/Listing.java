@@ -314,8 +314,9 @@ final class Listing {
 
     private void doubtKey() throws InterruptedException {
         if (keys.mayHideRows(reader)) {
-            evidence.doubt(Code.INCOMPLETE_TARGET.of(
-                    "Rows may be missing, since two pages have different rows with the same key; choose other {key.fields}."));
+            evidence.doubt(
+                    Code.INCOMPLETE_TARGET.of(
+                            "Rows may be missing, since two pages have different rows with the same key; choose other {key.fields}."));
         }
     }
 
