@@ -183,16 +183,51 @@ class IdentityTest {
         assertThat(worker.lake().tableNames()).hasSize(2).allMatch(name -> name.matches("sales___\\p{XDigit}+"));
     }
 
+    private void changeCatalog(String sql) throws SQLException {
+        try (Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("warehouse/catalog.db"));
+                Statement statement = catalog.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Test
+    void each_successor_of_a_renamed_table_gets_a_folder_of_its_own() throws SQLException, IOException {
+        worker.put(1, "a");
+        worker.flush();
+        Path hint = folder.resolve("warehouse/default/orders/metadata/version-hint.text");
+        String first = Files.readString(hint);
+        for (int number = 2; number <= 3; number++) {
+            worker.stop();
+            changeCatalog(
+                    "UPDATE iceberg_tables SET table_name = 'old%d' WHERE table_name = 'orders'".formatted(number));
+            try (var warnings = new LoggedWarnings(IcebergSinkConnector.class)) {
+                worker.put(number, "b");
+                worker.flush();
+                assertThat(worker.table().location()).endsWith("/default/orders-" + number);
+                assertThat(warnings.lines()).singleElement().asString().contains("old2", "orders-" + number);
+            }
+        }
+        assertThat(hint).hasContent(first);
+    }
+
+    @Test
+    void the_successor_of_a_dropped_table_gets_its_folder() throws SQLException {
+        worker.put(1, "a");
+        worker.flush();
+        worker.stop();
+        changeCatalog("DELETE FROM iceberg_tables");
+        worker.put(2, "b");
+        worker.flush();
+        assertThat(worker.table().location()).endsWith("/default/orders");
+    }
+
     @Test
     void the_successor_of_a_renamed_table_gets_all_rows() throws SQLException {
         worker.put(1, "a");
         worker.put(2, "b");
         worker.flush();
         worker.stop();
-        try (Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("warehouse/catalog.db"));
-                Statement statement = catalog.createStatement()) {
-            statement.execute("UPDATE iceberg_tables SET table_name = 'archive'");
-        }
+        changeCatalog("UPDATE iceberg_tables SET table_name = 'archive'");
         worker.put(1, "c");
         worker.flush();
         assertThat(worker.rows()).containsExactly("1 c", "2 b");

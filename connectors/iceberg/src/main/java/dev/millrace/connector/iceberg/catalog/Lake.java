@@ -2,6 +2,7 @@ package dev.millrace.connector.iceberg.catalog;
 
 import dev.millrace.connector.iceberg.config.CatalogConfig;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.ProblemException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
@@ -32,6 +34,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RESTException;
 import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.jdbc.UncheckedSQLException;
@@ -156,9 +159,7 @@ public final class Lake implements AutoCloseable {
         }
         Map<String, String> properties = new HashMap<>(NEW_TABLE);
         properties.putAll(ownProperties);
-        String location = config.warehouse() == null
-                ? null
-                : String.join("/", config.warehouse(), String.join("/", namespace.levels()), name);
+        String location = config.warehouse() == null ? null : freeFolder(name);
         try {
             catalog().createTable(TableIdentifier.of(namespace, name), schema, spec, location, properties);
         } catch (AlreadyExistsException e) {
@@ -168,6 +169,42 @@ public final class Lake implements AutoCloseable {
                         .toException(e);
             }
         }
+    }
+
+    /** A renamed table keeps its folder. In a shared one, other engines would take each table's files for orphans of the other. */
+    private String freeFolder(String name) throws IOException {
+        String usual = String.join("/", config.warehouse(), String.join("/", namespace.levels()), name);
+        // A REST catalog may hand out credentials for the store only with the table.
+        if (!(catalog() instanceof JdbcCatalog)
+                || !storage.locate(usual, config.catalogProperties()).exists()) {
+            return usual;
+        }
+        Map<String, String> taken = tablesByFolder();
+        taken.values().remove(name); // Another sink may have been first.
+        String free = usual;
+        for (int number = 2; taken.containsKey(free); number++) {
+            free = usual + "-" + number;
+        }
+        if (!free.equals(usual)) {
+            Code.TABLE_MISMATCH.warn(
+                    "The new table {} gets the folder {}, since table {} has the usual one; give the new folder to readers that don't use the catalog.",
+                    name,
+                    free,
+                    taken.get(usual));
+        }
+        return free;
+    }
+
+    private Map<String, String> tablesByFolder() {
+        Map<String, String> tables = new HashMap<>();
+        for (String name : tableNames()) {
+            try {
+                Optional.ofNullable(load(name)).ifPresent(table -> tables.put(table.location(), name));
+            } catch (NotFoundException | ProblemException unreadable) {
+                // Its files are gone, or in a store that the sink can't write.
+            }
+        }
+        return tables;
     }
 
     private static void createIfMissing(SupportsNamespaces namespaces, Namespace namespace) {
