@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.apache.kafka.connect.data.Field;
@@ -117,6 +118,12 @@ final class RecordLayout {
     final List<Part> parts = new ArrayList<>();
     final List<Integer> key;
 
+    /** The columns that no part fills. */
+    final List<NestedField> absent;
+
+    /** The places of the absent columns that have a default for new rows. */
+    final List<Integer> defaulted;
+
     /** The parts of a delete may lack their columns. */
     RecordLayout(Shape shape, Columns columns) throws ValueException {
         this.shape = shape;
@@ -128,6 +135,14 @@ final class RecordLayout {
                 .filter(part -> part.isOfKey || shape.effect == Effect.DELETE_ONE)
                 .map(Part::place)
                 .sorted()
+                .toList();
+        Set<Integer> filled = parts.stream().map(part -> part.column.fieldId()).collect(Collectors.toSet());
+        absent = columns.fields().stream()
+                .filter(column -> !filled.contains(column.fieldId()))
+                .toList();
+        defaulted = absent.stream()
+                .filter(column -> column.writeDefault() != null)
+                .map(columns.fields()::indexOf)
                 .toList();
     }
 
@@ -175,7 +190,17 @@ final class RecordLayout {
             }
             row[part.place] = value;
         }
+        for (int place : defaulted) {
+            NestedField column = columns.fields().get(place);
+            row[place] = hasNullFor(column, record) ? null : column.writeDefault();
+        }
         return row;
+    }
+
+    /** The nulls of a value without a schema are no parts. */
+    private boolean hasNullFor(NestedField column, SinkRecord record) {
+        return RecordMapper.isInferred(shape.value)
+                && Fields.names(record.value()).stream().anyMatch(columns.fieldOf(column)::equalsIgnoreCase);
     }
 
     private @Nullable Object read(Part part, SinkRecord record) throws ValueException {

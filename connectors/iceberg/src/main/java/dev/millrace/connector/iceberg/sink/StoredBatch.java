@@ -62,7 +62,9 @@ record StoredBatch(RowBatch rows, List<@Nullable Object[]> keys) {
         }
         for (int i = 0; i < stored.length; i++) {
             NestedField column = layout.columns.fields().get(i);
-            if (column.type().isNestedType() || (stored[i] == null && column.isRequired())) {
+            if (column.type().isNestedType()
+                    || (stored[i] == null && column.isRequired())
+                    || layout.defaulted.contains(i)) {
                 return null;
             }
             stored[i] = stored[i] == null ? nulls(VectorType.BYTES, size) : stored[i];

@@ -50,7 +50,9 @@ final class TableWarnings {
 
     void onCommit(BaseTable version, RecordMapper mapper) {
         for (PartitionField field : version.spec().fields()) {
-            if (!field.transform().isVoid() && mapper.lacks(field.sourceId())) {
+            if (!field.transform().isVoid()
+                    && mapper.lacks(field.sourceId())
+                    && version.schema().findField(field.sourceId()).writeDefault() == null) {
                 raised.raiseOnce(
                         field.sourceId(),
                         () -> Code.TABLE_MISMATCH.of(
