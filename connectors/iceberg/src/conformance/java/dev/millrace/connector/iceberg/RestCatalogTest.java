@@ -69,6 +69,16 @@ class RestCatalogTest {
     }
 
     @Test
+    void an_update_commits_with_the_tag_for_the_values_that_it_erases() {
+        worker.put(1, "a");
+        worker.flush();
+        long before = worker.table().currentSnapshot().snapshotId();
+        worker.send(FakeWorker.struct("id", 1), FakeWorker.struct("id", 1));
+        worker.flush();
+        assertThat(worker.table().snapshot("millrace_column_1").snapshotId()).isEqualTo(before);
+    }
+
+    @Test
     void commits_again_after_another_writer_came_first() {
         BaseTable table = worker.table();
         server.onCommit = own -> {

@@ -8,6 +8,7 @@ import dev.millrace.connector.iceberg.catalog.Lake;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.iceberg.PartitionSpec;
@@ -98,5 +99,76 @@ class AbsentFieldsTest {
                     .matches(task -> task.partition().get(0, String.class).equals("new"));
             assertThat(warnings.lines()).noneMatch(line -> line.contains("null partition"));
         }
+    }
+
+    @Nested
+    class WithValues {
+
+        @BeforeEach
+        void fill() {
+            worker.put(1, "a");
+            worker.put(2, "b");
+            worker.flush();
+        }
+
+        @Test
+        void an_update_warns_once_and_a_tag_keeps_the_values() {
+            long before = worker.table().currentSnapshot().snapshotId();
+            for (int id = 1; id <= 2; id++) {
+                putOnlyKey(id);
+                worker.flush();
+            }
+            assertThat(warnings.lines()).singleElement().asString().contains("columns [note]", "millrace_column_2");
+            assertThat(worker.table().snapshot("millrace_column_2").snapshotId())
+                    .isEqualTo(before);
+        }
+
+        @Test
+        void a_later_run_warns_again_and_adds_no_tag() {
+            for (int id = 1; id <= 2; id++) {
+                putOnlyKey(id);
+                worker.flush();
+                worker.stop();
+            }
+            assertThat(warnings.lines()).hasSize(2);
+            assertThat(worker.table().refs()).containsOnlyKeys("main", "millrace_column_2");
+        }
+
+        @Test
+        void new_rows_and_deletes_get_no_warning() {
+            putOnlyKey(3);
+            worker.flush();
+            worker.put(1, null);
+            worker.flush();
+            assertThat(warnings.lines()).isEmpty();
+        }
+    }
+
+    @Test
+    void one_warning_names_all_columns_also_nested_and_dotted_ones() {
+        worker.send(struct("id", 1), struct("id", 1, "a.b", "x", "tags", List.of("a"), "home", struct("zip", 1)));
+        worker.flush();
+        putOnlyKey(1);
+        worker.flush();
+        assertThat(warnings.lines()).singleElement().asString().contains("[a.b, tags, home]");
+    }
+
+    @Test
+    void a_column_without_values_gets_no_warning() {
+        worker.put(1, NULL);
+        worker.flush();
+        putOnlyKey(1);
+        worker.flush();
+        assertThat(warnings.lines()).isEmpty();
+    }
+
+    @Test
+    void a_mirror_follows_a_dropped_column_without_a_warning() {
+        worker = FakeWorker.ofMirror(folder);
+        worker.put(1, "a");
+        worker.flush();
+        putOnlyKey(1);
+        worker.flush();
+        assertThat(warnings.lines()).isEmpty();
     }
 }

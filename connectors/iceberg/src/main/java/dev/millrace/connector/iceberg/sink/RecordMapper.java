@@ -18,9 +18,11 @@ import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.WiderTypes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.kafka.connect.data.Schema;
@@ -39,6 +41,7 @@ final class RecordMapper {
 
     private final ColumnTypes types;
     private final Deque<RecordLayout> layouts = new ArrayDeque<>();
+    private final Set<Integer> absentInUpserts = new HashSet<>();
     private Columns columns;
     private List<String> key;
     private @Nullable RecordLayout last;
@@ -69,6 +72,13 @@ final class RecordMapper {
                 && !isInferred(last.shape.value())
                 && last.parts.stream().noneMatch(part -> TypeUtil.indexById(Types.StructType.of(part.column()))
                         .containsKey(id));
+    }
+
+    /** Returns the columns for which the schema of some row with a key has had no field. */
+    List<Types.NestedField> absentInUpserts() {
+        return columns.fields().stream()
+                .filter(column -> absentInUpserts.contains(column.fieldId()))
+                .toList();
     }
 
     /** Forgets all that earlier rows have shown, since they are deleted. */
@@ -108,6 +118,9 @@ final class RecordMapper {
             columns = layout.columns;
             key = hasKey ? layout.keyNames() : key;
             last = layout;
+            if (hasKey && !isInferred(layout.shape.value())) {
+                layout.absent.forEach(column -> absentInUpserts.add(column.fieldId()));
+            }
         }
         return new Change(columns, layout.shape.effect(), layout.key, row, 0);
     }

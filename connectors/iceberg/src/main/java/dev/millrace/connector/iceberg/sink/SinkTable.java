@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.Types.NestedField;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -360,6 +361,11 @@ final class SinkTable implements AutoCloseable {
         TableState next = withPendingFeeds(TableState.of(version).onCount(contents.rows()));
         edit.apply(contents);
         applyPending(contents);
+        boolean keepsEarlierRows = !pending.truncates()
+                && (config.keepsHistory() || topics.values().stream().noneMatch(TopicProgress::isOwner));
+        if (keepsEarlierRows && !config.keepsHistory()) {
+            tagErasedValues(contents);
+        }
         // Incremental readers stop at an overwrite anyway, so its merge needs no snapshot of its own.
         if (config.maintains()
                 && contents.overwrites()
@@ -371,8 +377,7 @@ final class SinkTable implements AutoCloseable {
         contents.commit(next.toJson());
         stored.hint(version);
         // A mirror sends its rows again with their own texts. Any other rows get the text of their stored values.
-        if (!pending.truncates()
-                && (config.keepsHistory() || topics.values().stream().noneMatch(TopicProgress::isOwner))) {
+        if (keepsEarlierRows) {
             warnings.onConvertedRows(contents.columns());
         }
         warnings.onCommit(version, mapper);
@@ -385,6 +390,17 @@ final class SinkTable implements AutoCloseable {
             throw new OutdatedException(stored.name());
         }
         return contents;
+    }
+
+    /** A record replaces its whole row, but its sender may mean to update only the fields that it has. */
+    private void tagErasedValues(Contents contents) throws IOException {
+        List<NestedField> absent = mapper.absentInUpserts();
+        if (contents.overwritesValuesOf(absent)) {
+            // Named after a column, so that further commits and runs add no tags.
+            String tag = "millrace_column_" + absent.get(0).fieldId();
+            contents.tagEarlierRows(tag, TAG_TIME);
+            warnings.onErasedValues(absent, tag, TAG_TIME);
+        }
     }
 
     private void applyPending(Contents contents) throws IOException {

@@ -4,6 +4,8 @@ import dev.millrace.connector.iceberg.type.Columns;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.FirstWarnings;
 import dev.millrace.rows.contract.problem.Term;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.iceberg.BaseTable;
@@ -46,6 +48,17 @@ final class TableWarnings {
                         old.type());
             }
         }
+    }
+
+    void onErasedValues(List<NestedField> columns, String tag, Duration time) {
+        raised.raiseOnce(
+                tag,
+                () -> Code.TABLE_MISMATCH.of(
+                        "Updated rows of table {} lose their values in the columns {}, which the records lack; send whole rows, or drop those columns. The tag {} keeps the rows from before the first such update for {} days.",
+                        table,
+                        columns.stream().map(NestedField::name).toList(),
+                        tag,
+                        time.toDays()));
     }
 
     void onCommit(BaseTable version, RecordMapper mapper) {

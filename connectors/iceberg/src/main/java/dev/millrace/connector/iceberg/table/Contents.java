@@ -8,6 +8,7 @@ import dev.millrace.connector.iceberg.type.Columns;
 import dev.millrace.connector.iceberg.type.FieldNames;
 import dev.millrace.rows.ValueException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,9 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotUpdate;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -66,12 +69,16 @@ public final class Contents {
 
     /** Returns those that are new, or whose statistics allow a row that meets a condition. */
     List<LiveFile> files(Expression condition) throws IOException {
+        return matching(condition).stream().filter(file -> file.rows() > 0).toList();
+    }
+
+    private List<LiveFile> matching(Expression condition) throws IOException {
         Set<String> found = new HashSet<>();
         try (CloseableIterable<FileScanTask> tasks =
                 staged.table().newScan().planWith(Lake.POOL).filter(condition).planFiles()) {
             tasks.forEach(task -> found.add(task.file().location()));
         }
-        return files().stream()
+        return files.stream()
                 .filter(file -> file.addedWith != null || found.contains(file.data.location()))
                 .toList();
     }
@@ -117,7 +124,24 @@ public final class Contents {
 
     /** Returns whether the commit deletes or replaces rows of earlier snapshots. */
     public boolean overwrites() {
-        return files.stream().anyMatch(file -> file.addedWith == null && file.hasNewDeletes());
+        return overwrites(files);
+    }
+
+    private static boolean overwrites(List<LiveFile> some) {
+        return some.stream().anyMatch(file -> file.addedWith == null && file.hasNewDeletes());
+    }
+
+    /** Returns whether the commit deletes or replaces rows of an earlier file whose statistics allow a value in one of these columns. */
+    public boolean overwritesValuesOf(List<NestedField> some) throws IOException {
+        Expression hasValue = some.stream()
+                .<Expression>map(column -> Expressions.notNull(column.name()))
+                .reduce(Expressions.alwaysFalse(), Expressions::or);
+        return !some.isEmpty() && overwrites() && overwrites(matching(hasValue));
+    }
+
+    /** Has the commit keep the rows before it for some time, unless the tag exists. */
+    public void tagEarlierRows(String tag, Duration time) {
+        table.tag(staged.table(), tag, time);
     }
 
     public long rows() {

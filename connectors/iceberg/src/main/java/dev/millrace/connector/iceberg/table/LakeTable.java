@@ -128,8 +128,12 @@ public final class LakeTable {
 
     /** Keeps the current snapshot for some time, and returns the name of its tag. */
     public String tag(BaseTable newest, Duration time) {
+        return tag(newest, "millrace_" + newest.currentSnapshot().sequenceNumber(), time);
+    }
+
+    /** An existing tag of that name stays as it is. */
+    String tag(Table newest, String tag, Duration time) {
         Snapshot current = newest.currentSnapshot();
-        String tag = "millrace_" + current.sequenceNumber();
         if (!newest.refs().containsKey(tag)) {
             newest.manageSnapshots()
                     .createTag(tag, current.snapshotId())
