@@ -244,6 +244,40 @@ class RegisteredFormatsIT {
                 .doesNotContain("lacks");
     }
 
+    /** Writes records with the fields of one version of a message, and then with those of the next. */
+    private static void evolve(String topic, String oldFields, String oldRecords, String newFields, String newRecords)
+            throws IOException {
+        String schema = "syntax = \"proto3\"; message M { %s }";
+        create(topic, true, schema.formatted(oldFields));
+        onTopics("produce " + topic + " --file " + file("old.in", oldRecords.replace('\'', '"')));
+        onRegistry("schemas register " + topic + "-value " + file("next.proto", schema.formatted(newFields)));
+        onTopics("produce " + topic + " --file " + file("new.in", newRecords.replace('\'', '"')));
+    }
+
+    private static String warningsOf(String sql) throws IOException {
+        String query = "query '%s' --bootstrap-servers %s --schema-registry-url %s"
+                .formatted(sql, server.bootstrapServers(), server.url());
+        return new InProcess(folder).run(0, query, Map.of(), Files.createTempFile(folder, "query", ".log"));
+    }
+
+    @Test
+    void a_query_and_a_sink_name_both_symbols_of_a_renamed_value() throws Exception {
+        String fields = "int32 id = 1; State state = 2; enum State { NEW = 0; %s = 1; }";
+        evolve("paid", fields.formatted("PAYED"), "{'state': 1}", fields.formatted("PAID"), "{'state': 1}");
+
+        assertThat(warningsOf("SELECT state, count(*) FROM paid GROUP BY state"))
+                .contains("M.state", "1 as PAYED and PAID");
+        assertThat(warningsOf("SELECT id FROM paid")).doesNotContain("M.state");
+
+        server.run("apply " + file("paid.yaml", """
+                name: paid
+                topics: {paid: {}}
+                sinks:
+                  lines: {path: paid/, type: jsonl, from: [paid]}
+                """));
+        await().untilAsserted(() -> assertThat(server.run("get paid")).contains("1 as PAYED and PAID"));
+    }
+
     @Test
     void a_query_refuses_a_list_of_an_earlier_version_for_a_text() throws Exception {
         create("listed", true, "syntax = \"proto3\"; message M { repeated string s = 1; }");

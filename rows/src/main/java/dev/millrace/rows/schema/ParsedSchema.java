@@ -4,6 +4,7 @@ import dev.millrace.rows.ValueException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,15 @@ public interface ParsedSchema {
      * {@code type} for these strings only, and with the member {@value #IS_EXACT} beside it and in each list.
      */
     Map<String, Object> stringTypes();
+
+    /**
+     * Returns the symbols that numbers are read as, by the full name of each field that is written as a plain number. An integer has none.
+     *
+     * @param isRead selects the fields of a record by their names; all fields within them count
+     */
+    default Map<String, Map<Integer, String>> symbols(Predicate<String> isRead) {
+        return Map.of();
+    }
 
     /** Returns the payload for a JSON document, which must fit the schema. */
     byte[] fromJson(String json) throws ValueException;

@@ -71,6 +71,11 @@ public record DeclaredType(
         return raw.isRecord() || reading instanceof Reading.Columns;
     }
 
+    /** Returns whether values are numbers, or booleans, which stand for 0 and 1. */
+    public boolean isNumeric() {
+        return Number.class.isAssignableFrom(boxed()) || boxed() == Boolean.class;
+    }
+
     public DeclaredType argument(int index) {
         return index >= 0 && index < arguments.size() ? arguments.get(index) : ANY;
     }

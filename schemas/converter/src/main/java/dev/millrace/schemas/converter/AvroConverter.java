@@ -73,9 +73,7 @@ public final class AvroConverter implements BatchConverter, Versioned {
                 config.mapping(),
                 config.getBoolean(RegistryConfig.AUTO_REGISTER));
         readers = WireReader.ofAnyType(
-                schemas,
-                new PayloadReaders(schemas, config.mapping())::of,
-                (topic, written) -> LanguagePayloads.of(topic, written, schemas.part()));
+                schemas, new PayloadReaders(schemas, config.mapping())::of, new LanguagePayloads(schemas.part())::of);
     }
 
     @Override

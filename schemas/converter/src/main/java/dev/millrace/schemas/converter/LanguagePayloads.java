@@ -4,7 +4,9 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectView;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.schema.InvalidSchemaException;
+import dev.millrace.rows.schema.ParsedSchema;
 import dev.millrace.rows.schema.SchemaLanguages;
+import dev.millrace.rows.schema.SymbolChanges;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.LinkedSchema;
 import dev.millrace.schemas.client.StoredSchema;
@@ -15,13 +17,20 @@ import org.apache.kafka.connect.errors.DataException;
 /** Reads Protobuf and JSON Schema with the fields that a job sees. So a pipeline's sinks and the commands take any record of the registry. */
 final class LanguagePayloads {
 
-    private LanguagePayloads() {}
+    private final String part;
+    private final SymbolChanges symbolChanges = new SymbolChanges();
 
-    static WireReader.PayloadReader<SchemaAndValue> of(String topic, LinkedSchema written, String part) {
+    LanguagePayloads(String part) {
+        this.part = part;
+    }
+
+    WireReader.PayloadReader<SchemaAndValue> of(String topic, LinkedSchema written) {
         String start = "the " + part + " can't be read as " + StoredSchema.titleOf(written.type()) + ": ";
         ConnectView view;
         try {
-            view = ConnectView.of(SchemaLanguages.of(written.type()).parse(written.text(), written.references()));
+            ParsedSchema schema = SchemaLanguages.of(written.type()).parse(written.text(), written.references());
+            symbolChanges.add(topic, schema.symbols(field -> true));
+            view = ConnectView.of(schema);
         } catch (InvalidSchemaException e) {
             throw new BadRecordException(topic, start + e.getMessage());
         }

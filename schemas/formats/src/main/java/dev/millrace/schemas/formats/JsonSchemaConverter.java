@@ -85,7 +85,7 @@ public final class JsonSchemaConverter extends RegistryConverter {
     }
 
     @Override
-    PayloadCodec.Reader reader(LinkedSchema written) {
+    PayloadCodec.Reader reader(String topic, LinkedSchema written) {
         return language.parse(written.text(), written.references()).reader(mapping);
     }
 

@@ -5,6 +5,7 @@ import static org.apache.kafka.common.config.ConfigDef.Type.BOOLEAN;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.schema.SchemaLanguage;
+import dev.millrace.rows.schema.SymbolChanges;
 import dev.millrace.schemas.client.LinkedSchema;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.Subject;
@@ -34,6 +35,7 @@ public final class ProtobufConverter extends RegistryConverter {
     private static final String NUMBERED_ONEOFS = "generate.index.for.unions";
 
     private final ProtobufLanguage language = new ProtobufLanguage();
+    private final SymbolChanges symbolChanges = new SymbolChanges();
     private ProtobufMapping mapping;
 
     public ProtobufConverter() {
@@ -112,8 +114,10 @@ public final class ProtobufConverter extends RegistryConverter {
     }
 
     @Override
-    PayloadCodec.Reader reader(LinkedSchema written) {
-        return parse(written).reader(mapping);
+    PayloadCodec.Reader reader(String topic, LinkedSchema written) {
+        ProtobufSchema schema = parse(written);
+        symbolChanges.add(topic, schema.symbols(field -> !mapping.intEnums()));
+        return schema.reader(mapping);
     }
 
     @Override

@@ -76,7 +76,7 @@ abstract class RegistryConverter implements Converter, Versioned {
     /** Reads the settings of the language. */
     abstract void configure(RegistryConfig config);
 
-    abstract PayloadCodec.Reader reader(LinkedSchema written);
+    abstract PayloadCodec.Reader reader(String topic, LinkedSchema written);
 
     abstract Writing writing(@Nullable Schema schema, Function<String, Subject> subjectOfName) throws ValueException;
 
@@ -155,7 +155,7 @@ abstract class RegistryConverter implements Converter, Versioned {
     private WireReader.PayloadReader<SchemaAndValue> payloadReader(String topic, LinkedSchema written) {
         PayloadCodec.Reader reader;
         try {
-            reader = reader(written);
+            reader = reader(topic, written);
         } catch (InvalidSchemaException e) {
             throw new BadRecordException(topic, problem("read", e));
         }

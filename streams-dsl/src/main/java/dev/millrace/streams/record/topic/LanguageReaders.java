@@ -9,10 +9,13 @@ import dev.millrace.rows.schema.InvalidSchemaException;
 import dev.millrace.rows.schema.ParsedSchema;
 import dev.millrace.rows.schema.SchemaLanguage;
 import dev.millrace.rows.schema.SchemaLanguages;
+import dev.millrace.rows.schema.SymbolChanges;
 import dev.millrace.rows.value.JsonReader;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.LinkedSchema;
 import dev.millrace.schemas.client.WireReader;
+import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.Reading;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.json.JsonPayloadReader;
 import java.util.ArrayList;
@@ -28,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class LanguageReaders {
 
     private final JsonPayloadReader json;
+    private final DeclaredType row;
+    private final SymbolChanges symbolChanges;
+
+    /** Those of a query; empty for a class. */
     private final List<String> columns;
 
     /** The messages that may lack columns: those that the user has named, and those that are reported. */
@@ -35,10 +42,12 @@ final class LanguageReaders {
 
     private final boolean expectsMainMessage;
 
-    /** @param columns those of a query; empty for a class */
-    LanguageReaders(JsonPayloadReader json, List<String> columns, List<String> named) {
+    LanguageReaders(JsonPayloadReader json, DeclaredType row, TopicFormat format) {
+        List<String> named = format.messages();
         this.json = json;
-        this.columns = columns;
+        this.row = row;
+        this.symbolChanges = format.symbolChanges();
+        this.columns = row.reading() instanceof Reading.Columns query ? query.names() : List.of();
         this.accepted = new HashSet<>(named);
         this.expectsMainMessage = named.isEmpty() || named.contains("*");
     }
@@ -47,6 +56,7 @@ final class LanguageReaders {
         ParsedSchema schema;
         try {
             schema = language(topic, written.type()).parse(written.text(), written.references());
+            symbolChanges.add(topic, schema.symbols(this::readsSymbols));
         } catch (InvalidSchemaException e) {
             throw new BadRecordException(topic, String.valueOf(e.getMessage()));
         }
@@ -67,6 +77,12 @@ final class LanguageReaders {
                 throw new BadRecordException(topic, String.valueOf(e.getMessage()));
             }
         };
+    }
+
+    /** A column of numbers or booleans has one value for each number, or refuses it. */
+    private boolean readsSymbols(String field) {
+        int index = columns.indexOf(field);
+        return index < 0 ? !(row.reading() instanceof Reading.Columns) : !row.argument(index).isNumeric();
     }
 
     private boolean isAccepted(String type) {

@@ -7,7 +7,6 @@ import dev.millrace.rows.value.Conversion;
 import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.DeclaredType;
-import dev.millrace.streams.record.Reading;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.avro.AvroTopics;
@@ -94,9 +93,8 @@ final class RecordDeserializer<T> implements Deserializer<T>, RelationBatch.Read
     private @Nullable Object decode(String topic, @Nullable Headers headers, byte[] bytes) throws ValueException {
         if (isRegistered(topic, headers, bytes)) {
             if (avro == null) {
-                List<String> columns =
-                        !isKey && type.reading() instanceof Reading.Columns row ? row.names() : List.of();
-                avro = format.avro().decoder(decoded, isKey, new LanguageReaders(json, columns, format.messages())::of);
+                var others = new LanguageReaders(json, isKey ? DeclaredType.ANY : type, format);
+                avro = format.avro().decoder(decoded, isKey, others::of);
             }
             return avro.read(topic, headers, bytes);
         }

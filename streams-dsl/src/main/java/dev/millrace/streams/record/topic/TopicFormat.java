@@ -1,5 +1,6 @@
 package dev.millrace.streams.record.topic;
 
+import dev.millrace.rows.schema.SymbolChanges;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.avro.AvroTopics;
@@ -23,6 +24,7 @@ public final class TopicFormat {
 
     private final Format format;
     private final Map<String, ?> settings;
+    private final SymbolChanges symbolChanges = new SymbolChanges();
     private @Nullable AvroTopics avro;
 
     /** @param settings the settings for serdes, with those of the registry's client */
@@ -67,6 +69,11 @@ public final class TopicFormat {
 
     List<String> messages() {
         return messagesIn(settings);
+    }
+
+    /** All deserializers share it, since two versions of a schema may be in different partitions. */
+    SymbolChanges symbolChanges() {
+        return symbolChanges;
     }
 
     Format format() {

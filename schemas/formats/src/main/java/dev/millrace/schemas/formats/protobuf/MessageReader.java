@@ -30,12 +30,14 @@ final class MessageReader {
     private final Function<Descriptor, MessageType> types;
 
     private final boolean decodes;
+    private final boolean intEnums;
     private final FirstWarnings warnings = new FirstWarnings();
 
     /** @param decodes whether the carrier of one of Debezium's types becomes the value that it stands for */
-    MessageReader(Function<Descriptor, MessageType> types, boolean decodes) {
+    MessageReader(Function<Descriptor, MessageType> types, boolean decodes, boolean intEnums) {
         this.types = types;
         this.decodes = decodes;
+        this.intEnums = intEnums;
     }
 
     @Nullable
@@ -141,7 +143,7 @@ final class MessageReader {
                     case UINT64, FIXED64 ->
                         (Long) value >= 0 ? value : new BigDecimal(Long.toUnsignedString((Long) value));
                     case BYTES -> ((ByteString) value).toByteArray();
-                    case ENUM -> symbol((EnumValueDescriptor) value);
+                    case ENUM -> symbol(field, (EnumValueDescriptor) value);
                     default -> value;
                 };
         if (!decodes || logical == null || plain == null) {
@@ -152,9 +154,17 @@ final class MessageReader {
     }
 
     /** A number that the enum lacks is kept as its digits. */
-    private static String symbol(EnumValueDescriptor value) {
-        return value.getType().findValueByNumber(value.getNumber()) == null
-                ? String.valueOf(value.getNumber())
-                : value.getName();
+    private String symbol(FieldDescriptor field, EnumValueDescriptor value) {
+        if (value.getType().findValueByNumber(value.getNumber()) != null) {
+            return value.getName();
+        } else if (!intEnums) {
+            warnings.raiseOnce(
+                    field,
+                    () -> Code.CHANGED_VALUE.of(
+                            "The field {} has the number {}, which has no symbol in its record's schema. It is read as digits, and so differs from its symbol in other versions; update the writer's schema.",
+                            field.getFullName(),
+                            value.getNumber()));
+        }
+        return String.valueOf(value.getNumber());
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -32,7 +33,7 @@ public final class ProtobufSchema implements ParsedSchema, ConnectView {
     private final @Nullable Descriptor main;
 
     private final MessageIndexes indexes;
-    private final MessageReader decoded = new MessageReader(MessageType.cached(false), true);
+    private final MessageReader decoded = new MessageReader(MessageType.cached(false), true, false);
     private final MessageWriter writer = new MessageWriter(MessageType.cached(false));
     private final PayloadCodec.Reader natural = reader(ProtobufMapping.NATURAL);
 
@@ -106,6 +107,14 @@ public final class ProtobufSchema implements ParsedSchema, ConnectView {
     }
 
     @Override
+    public Map<String, Map<Integer, String>> symbols(Predicate<String> isRead) {
+        return Symbols.byField(withNested(messages())
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> isRead.test(Meta.of(field.getOptions()).nameOf(field.getName())))
+                .toList());
+    }
+
+    @Override
     public Schema connectSchema() {
         return ConnectSchemas.of(main(), ProtobufMapping.NATURAL);
     }
@@ -118,7 +127,7 @@ public final class ProtobufSchema implements ParsedSchema, ConnectView {
     /** Returns the reader for the payloads of all messages in the file. */
     public PayloadCodec.Reader reader(ProtobufMapping mapping) {
         var values = new MessageValues(mapping);
-        var messages = new MessageReader(MessageType.cached(mapping.datesAsStructs()), false);
+        var messages = new MessageReader(MessageType.cached(mapping.datesAsStructs()), false, mapping.intEnums());
         Map<Descriptor, Schema> schemas = new ConcurrentHashMap<>();
         return (record, offset) -> {
             MessageIndexes.Payload payload = indexes.read(record, offset);
