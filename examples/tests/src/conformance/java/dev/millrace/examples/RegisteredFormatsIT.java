@@ -279,6 +279,14 @@ class RegisteredFormatsIT {
     }
 
     @Test
+    void a_query_names_a_nested_field_that_an_earlier_version_lacks() throws Exception {
+        String fields = "Item one = 1; repeated Item many = 2; map<string, Item> named = 3; message Item { %s }";
+        evolve("deeper", fields.formatted("int32 a = 1;"), "{}", fields.formatted("int32 a = 1; int32 b = 2;"), "{}");
+
+        assertThat(warningsOf("SELECT * FROM deeper")).contains("lacks the columns one.b, many.b, named.b");
+    }
+
+    @Test
     void a_query_refuses_a_list_of_an_earlier_version_for_a_text() throws Exception {
         create("listed", true, "syntax = \"proto3\"; message M { repeated string s = 1; }");
         onTopics("produce listed --file " + file("listed.in", "{\"s\": [\"a\", \"b\"]}"));

@@ -96,21 +96,42 @@ final class LanguageReaders {
         }
         Map<String, Object> types =
                 (message == null ? file : file.withMessage(message).orElseThrow()).stringTypes();
-        if (message == null && expectsMainMessage && types.get("fields") instanceof List<?> fields) {
-            warnOfLackingColumns(topic, fields);
+        if (message == null && expectsMainMessage) {
+            warnOfLackingColumns(topic, types);
         }
         return json.bare(types);
     }
 
     /** Programs that read Protobuf find a renamed field by its number, and give a new one its default. So their users expect no null. */
-    private void warnOfLackingColumns(String topic, List<?> fields) {
-        List<String> lacking = new ArrayList<>(columns);
-        fields.forEach(field -> lacking.remove(((Map<?, ?>) field).get("field")));
+    private void warnOfLackingColumns(String topic, Map<String, Object> types) {
+        List<String> lacking = new ArrayList<>();
+        addLacking("", row, types, lacking);
         if (!lacking.isEmpty()) {
             Code.LEFT_OUT.warn(
                     "Topic {} has records whose schema lacks the columns {}, so they are null there, also if they are renamed or have a default; COALESCE gives them a value.",
                     topic,
                     String.join(", ", lacking));
+        }
+    }
+
+    private static void addLacking(String prefix, DeclaredType wanted, Map<?, ?> written, List<String> lacking) {
+        if (wanted.raw() == List.class) {
+            Map<?, ?> item = written.get("items") instanceof Map<?, ?> items ? items : written;
+            addLacking(prefix, wanted.argument(0), item, lacking);
+        } else if (wanted.raw() == Map.class && written.get("values") instanceof Map<?, ?> values) {
+            addLacking(prefix, wanted.argument(1), values, lacking);
+        } else if (wanted.reading() instanceof Reading.Columns struct && written.get("fields") instanceof List<?> fields) {
+            Map<Object, Map<?, ?>> byName = new HashMap<>();
+            fields.forEach(field -> byName.put(((Map<?, ?>) field).get("field"), (Map<?, ?>) field));
+            for (int index = 0; index < struct.names().size(); index++) {
+                String name = struct.names().get(index);
+                Map<?, ?> field = byName.get(name);
+                if (field == null) {
+                    lacking.add(prefix + name);
+                } else {
+                    addLacking(prefix + name + ".", wanted.argument(index), field, lacking);
+                }
+            }
         }
     }
 
