@@ -260,6 +260,13 @@ class RegisteredFormatsIT {
         return new InProcess(folder).run(0, query, Map.of(), Files.createTempFile(folder, "query", ".log"));
     }
 
+    private static List<String> rowsOf(String sql) {
+        return onTopics("query '" + sql + "' --output json")
+                .replace('"', '\'')
+                .lines()
+                .toList();
+    }
+
     @Test
     void a_query_and_a_sink_name_both_symbols_of_a_renamed_value() throws Exception {
         String fields = "int32 id = 1; State state = 2; enum State { NEW = 0; %s = 1; }";
@@ -276,6 +283,36 @@ class RegisteredFormatsIT {
                   lines: {path: paid/, type: jsonl, from: [paid]}
                 """));
         await().untilAsserted(() -> assertThat(server.run("get paid")).contains("1 as PAYED and PAID"));
+    }
+
+    @Test
+    void a_query_reads_the_symbols_and_booleans_of_an_earlier_version_as_numbers() throws Exception {
+        evolve(
+                "counted",
+                "State state = 1; bool flag = 2; repeated State all = 3; enum State { NEW = 0; PAID = 7; }",
+                "{'state': 'PAID', 'flag': true, 'all': ['NEW', 'PAID']}",
+                "int32 state = 1; int64 flag = 2; repeated int32 all = 3;",
+                "{'state': 7, 'flag': 1, 'all': [0, 7]}");
+
+        assertThat(rowsOf("SELECT * FROM counted")).hasSize(2).containsOnly("{'state':7,'flag':1,'all':[0,7]}");
+        assertThat(warningsOf("SELECT state, flag FROM counted")).doesNotContain("M.state", "M.flag");
+    }
+
+    @Test
+    void a_query_reads_a_single_value_of_an_earlier_version_as_a_list() throws Exception {
+        String fields = "%s string tag = 1; %s string note = 2; %s Item item = 3; message Item { int32 n = 1; }";
+        evolve(
+                "grown",
+                fields.formatted("", "optional", ""),
+                "{'tag': '[1]', 'note': '', 'item': {'n': 5}}\n{}",
+                fields.formatted("repeated", "repeated", "repeated"),
+                "{'tag': ['a', 'b']}");
+
+        assertThat(rowsOf("SELECT * FROM grown"))
+                .containsExactlyInAnyOrder(
+                        "{'tag':['[1]'],'note':[''],'item':[{'n':5}]}",
+                        "{'tag':[],'note':[],'item':[]}",
+                        "{'tag':['a','b'],'note':[],'item':[]}");
     }
 
     @Test

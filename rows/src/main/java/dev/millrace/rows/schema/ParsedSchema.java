@@ -15,6 +15,12 @@ public interface ParsedSchema {
 
     String IS_EXACT = "millrace.exact";
 
+    /** The parameter of a value that a later version may repeat. It tells whether empty text differs from an absent value. */
+    String HAS_PRESENCE = "millrace.presence";
+
+    /** With a symbol or a boolean after it, it names the parameter with that value's number. */
+    String NUMBER_OF = "millrace.number.";
+
     /** Returns the text that a registry stores. It keeps the order of the declarations, but not their layout or comments. */
     String canonicalText();
 
@@ -39,7 +45,8 @@ public interface ParsedSchema {
 
     /**
      * Tells which strings in {@link #toJson} are bytes, and which are plain text. It has the form of a schema in Connect's envelope, with a
-     * {@code type} for these strings only, and with the member {@value #IS_EXACT} beside it and in each list.
+     * {@code type} for these strings only, and with the member {@value #IS_EXACT} beside it and in each list. Other values than lists and maps
+     * have their {@code parameters}.
      */
     Map<String, Object> stringTypes();
 

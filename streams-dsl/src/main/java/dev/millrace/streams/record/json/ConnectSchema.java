@@ -39,6 +39,27 @@ record ConnectSchema(Map<?, ?> json) {
         return json.containsKey(ParsedSchema.IS_EXACT);
     }
 
+    /** Returns whether this is a single value of Protobuf, and the reader knows a version that repeats it. */
+    boolean isItemOf(DeclaredType type) {
+        return type.raw() == List.class && part("parameters").json.containsKey(ParsedSchema.HAS_PRESENCE);
+    }
+
+    /** Returns whether Protobuf writes nothing for empty text. */
+    boolean omitsEmptyText() {
+        return "false".equals(part("parameters").json.get(ParsedSchema.HAS_PRESENCE));
+    }
+
+    /** Returns the numbers of an enum or boolean of Protobuf, by their symbols. */
+    Map<String, Object> numbers() {
+        var numbers = new LinkedHashMap<String, Object>();
+        part("parameters").json.forEach((key, number) -> {
+            if (key instanceof String name && name.startsWith(ParsedSchema.NUMBER_OF)) {
+                numbers.put(name.substring(ParsedSchema.NUMBER_OF.length()), Long.valueOf(number.toString()));
+            }
+        });
+        return numbers;
+    }
+
     /** Returns the schema of an array's "items", or of a map's "keys" or "values". */
     ConnectSchema part(String name) {
         return of(json.get(name));

@@ -34,8 +34,20 @@ final class JsonReaders {
     private final Map<List<Object>, JsonDecoder> compiled = new HashMap<>();
 
     JsonDecoder of(ConnectSchema schema, DeclaredType type) {
+        if (schema.isItemOf(type)) {
+            return asList(schema, of(schema, type.argument(0)));
+        }
         JsonDecoder general = lazy(schema, type);
         return schema.isPlain() && type.reading() == null ? direct(type.boxed(), general) : general;
+    }
+
+    private static JsonDecoder asList(ConnectSchema schema, JsonDecoder item) {
+        boolean omitsEmptyText = schema.omitsEmptyText();
+        return json -> {
+            boolean isAbsent = omitsEmptyText && json.hasToken(JsonToken.VALUE_STRING) && json.getTextLength() == 0;
+            Object value = isAbsent ? null : item.read(json);
+            return value == null ? List.of() : List.of(value);
+        };
     }
 
     private JsonDecoder lazy(ConnectSchema schema, DeclaredType type) {
@@ -115,6 +127,10 @@ final class JsonReaders {
     static Conversion conversion(ConnectSchema schema, DeclaredType type) throws ValueException {
         Conversion decoder = schema.decoder();
         Conversion conversion = schema.isExact() ? exact(type) : Documents.to(type, schema.logicalType());
+        Map<String, Object> numbers = schema.numbers();
+        if (type.isNumeric() && !numbers.isEmpty()) {
+            return value -> conversion.apply(numbers.getOrDefault(value.toString(), value));
+        }
         return value -> conversion.apply(decoder.apply(value));
     }
 

@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.schema.InvalidSchemaException;
+import dev.millrace.rows.schema.ParsedSchema;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.formats.type.Embedded;
 import dev.millrace.schemas.formats.type.SizeLimit;
@@ -22,16 +23,26 @@ final class ConnectSchemas {
     private static final int UINT64_DIGITS = 20;
 
     private final ProtobufMapping mapping;
+    private final boolean isForOtherVersions;
     private final Set<Descriptor> enclosing = new HashSet<>();
     private final SizeLimit size = new SizeLimit();
 
-    private ConnectSchemas(ProtobufMapping mapping) {
+    private ConnectSchemas(ProtobufMapping mapping, boolean isForOtherVersions) {
         this.mapping = mapping;
+        this.isForOtherVersions = isForOtherVersions;
     }
 
     static Schema of(Descriptor type, ProtobufMapping mapping) {
-        var schemas = new ConnectSchemas(mapping);
-        SchemaBuilder schema = schemas.message(type, Meta.NONE, true);
+        return new ConnectSchemas(mapping, false).root(type);
+    }
+
+    /** Adds the parameters with which a query reads a value as the type that it has in another version. */
+    static Schema forOtherVersions(Descriptor type) {
+        return new ConnectSchemas(ProtobufMapping.NATURAL, true).root(type);
+    }
+
+    private Schema root(Descriptor type) {
+        SchemaBuilder schema = message(type, Meta.NONE, true);
         return (schema.type() == Schema.Type.STRUCT ? schema : schema.optional()).build();
     }
 
@@ -128,6 +139,17 @@ final class ConnectSchemas {
     }
 
     private SchemaBuilder single(FieldDescriptor field, Meta meta) {
+        SchemaBuilder schema = typeOf(field, meta);
+        if (isForOtherVersions) {
+            Symbols.of(field).forEach((number, symbol) -> schema.parameter(ParsedSchema.NUMBER_OF + symbol, number.toString()));
+            if (!field.getLiteType().isPackable()) {
+                schema.parameter(ParsedSchema.HAS_PRESENCE, String.valueOf(field.hasPresence()));
+            }
+        }
+        return schema;
+    }
+
+    private SchemaBuilder typeOf(FieldDescriptor field, Meta meta) {
         size.add(enclosing.size());
         return switch (field.getType()) {
             case MESSAGE, GROUP -> message(field.getMessageType(), meta, mapping.wrappers());

@@ -103,7 +103,7 @@ public final class ProtobufSchema implements ParsedSchema, ConnectView {
 
     @Override
     public Map<String, Object> stringTypes() {
-        return StringTypes.of(connectSchema());
+        return StringTypes.of(ConnectSchemas.forOtherVersions(main()));
     }
 
     @Override

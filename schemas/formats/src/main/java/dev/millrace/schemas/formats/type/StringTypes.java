@@ -12,6 +12,14 @@ public final class StringTypes {
     private StringTypes() {}
 
     public static Map<String, Object> of(Schema schema) {
+        Map<String, Object> described = new HashMap<>(typeOf(schema));
+        if (schema.parameters() != null && schema.type() != Schema.Type.ARRAY && schema.type() != Schema.Type.MAP) {
+            described.put("parameters", schema.parameters());
+        }
+        return described;
+    }
+
+    private static Map<String, Object> typeOf(Schema schema) {
         return switch (schema.type()) {
             case STRUCT ->
                 Map.of("fields", schema.fields().stream().map(StringTypes::of).toList());
