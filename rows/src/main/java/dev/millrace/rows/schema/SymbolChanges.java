@@ -31,12 +31,13 @@ public final class SymbolChanges {
     }
 
     private void compare(Field field, Map<Integer, String> earlier, Map<Integer, String> later) {
-        String changes = (earlier.isEmpty() ? later : earlier).keySet().stream()
-                .filter(number -> later.isEmpty() || later.containsKey(number))
-                .filter(number -> !valueOf(number, earlier).equals(valueOf(number, later)))
-                .limit(EXAMPLES_MAX)
-                .map(number -> number + " as " + valueOf(number, earlier) + " and " + valueOf(number, later))
-                .collect(Collectors.joining(", "));
+        String changes = (earlier.isEmpty() ? later : earlier)
+                .keySet().stream()
+                        .filter(number -> later.isEmpty() || later.containsKey(number))
+                        .filter(number -> !valueOf(number, earlier).equals(valueOf(number, later)))
+                        .limit(EXAMPLES_MAX)
+                        .map(number -> number + " as " + valueOf(number, earlier) + " and " + valueOf(number, later))
+                        .collect(Collectors.joining(", "));
         if (!changes.isEmpty()) {
             warnings.raiseOnce(
                     List.of(field, changes),

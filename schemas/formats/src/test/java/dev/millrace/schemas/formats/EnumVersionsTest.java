@@ -35,7 +35,10 @@ class EnumVersionsTest {
     /** Reads a message whose first field is a number, or a message without any field. */
     private void read(Converter converter, String topicName, String fields, int number) {
         int id = topic.register("PROTOBUF", "syntax = 'proto3'; message Order { " + fields + " }");
-        ByteBuffer record = ByteBuffer.allocate(number == 0 ? 6 : 8).put((byte) 0).putInt(id).put((byte) 0);
+        ByteBuffer record = ByteBuffer.allocate(number == 0 ? 6 : 8)
+                .put((byte) 0)
+                .putInt(id)
+                .put((byte) 0);
         if (number != 0) {
             record.put((byte) 8).put((byte) number);
         }

@@ -114,7 +114,9 @@ final class JsonRecordReader implements JsonDecoder {
         for (JsonFields.Member<Field> member : members) {
             int component = member.field().component;
             DeclaredType type = component == RecordMapping.NONE ? DeclaredType.ANY : mapping.type(component);
-            if (type.raw() == Optional.class || member.field().schema.isItemOf(type) || !member.name().chars().allMatch(FlatObject::isPlain)) {
+            if (type.raw() == Optional.class
+                    || member.field().schema.isItemOf(type)
+                    || !member.name().chars().allMatch(FlatObject::isPlain)) {
                 return;
             }
             try {

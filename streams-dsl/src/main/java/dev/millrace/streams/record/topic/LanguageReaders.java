@@ -82,7 +82,9 @@ final class LanguageReaders {
     /** A column of numbers or booleans has one value for each number, or refuses it. */
     private boolean readsSymbols(String field) {
         int index = columns.indexOf(field);
-        return index < 0 ? !(row.reading() instanceof Reading.Columns) : !row.argument(index).isNumeric();
+        return index < 0
+                ? !(row.reading() instanceof Reading.Columns)
+                : !row.argument(index).isNumeric();
     }
 
     private boolean isAccepted(String type) {
@@ -120,7 +122,8 @@ final class LanguageReaders {
             addLacking(prefix, wanted.argument(0), item, lacking);
         } else if (wanted.raw() == Map.class && written.get("values") instanceof Map<?, ?> values) {
             addLacking(prefix, wanted.argument(1), values, lacking);
-        } else if (wanted.reading() instanceof Reading.Columns struct && written.get("fields") instanceof List<?> fields) {
+        } else if (wanted.reading() instanceof Reading.Columns struct
+                && written.get("fields") instanceof List<?> fields) {
             Map<Object, Map<?, ?>> byName = new HashMap<>();
             fields.forEach(field -> byName.put(((Map<?, ?>) field).get("field"), (Map<?, ?>) field));
             for (int index = 0; index < struct.names().size(); index++) {

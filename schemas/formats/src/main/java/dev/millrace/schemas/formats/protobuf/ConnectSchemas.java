@@ -141,7 +141,8 @@ final class ConnectSchemas {
     private SchemaBuilder single(FieldDescriptor field, Meta meta) {
         SchemaBuilder schema = typeOf(field, meta);
         if (isForOtherVersions) {
-            Symbols.of(field).forEach((number, symbol) -> schema.parameter(ParsedSchema.NUMBER_OF + symbol, number.toString()));
+            Symbols.of(field)
+                    .forEach((number, symbol) -> schema.parameter(ParsedSchema.NUMBER_OF + symbol, number.toString()));
             if (!field.getLiteType().isPackable()) {
                 schema.parameter(ParsedSchema.HAS_PRESENCE, String.valueOf(field.hasPresence()));
             }
