@@ -4,6 +4,7 @@ import dev.millrace.connect.position.PositionRecord.Announcement;
 import dev.millrace.connect.position.PositionRecord.Claim;
 import dev.millrace.connect.position.PositionRecord.Lineage;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,9 @@ public final class Announcer {
 
     /** This task's last list of all ends, until it is read back. It will replace the stored base. */
     private @Nullable Map<String, List<Long>> unreadBase;
+
+    /** The topics that were claimed before this task, and that it has not taken over; null until its first claim. */
+    private @Nullable Set<String> released;
 
     public Announcer(PositionImage image, String connector, boolean isMirror) {
         this.image = image;
@@ -55,6 +59,7 @@ public final class Announcer {
 
     public void retain(Set<String> topics) {
         ends.keySet().retainAll(topics);
+        released = null;
     }
 
     /**
@@ -71,9 +76,22 @@ public final class Announcer {
             TopicEnds.advance(ends, found);
             lastMade = null; // If it was lost, it is made again.
             boolean hasLostRecords = new TopicEnds(ends, Map.of()).isBehind(announced, topics);
-            var claim = new Claim(generation + (hasLostRecords ? 1 : 0), isMirror, topics());
+            var claim = new Claim(generation + (hasLostRecords ? 1 : 0), isMirror, topicsToClaim());
             return claim.equals(image.writer(connector).claim) ? Optional.empty() : Optional.of(claim);
         };
+    }
+
+    /** Keeps the topics that a successor has added. A task that wakes from a long pause does not know yet that it has one. */
+    private Set<String> topicsToClaim() {
+        Claim stored = image.writer(connector).claim;
+        Set<String> claimed = new HashSet<>(stored == null ? Set.of() : stored.topics());
+        claimed.removeAll(ends.keySet());
+        if (released == null) {
+            released = Set.copyOf(claimed);
+        }
+        claimed.removeAll(released);
+        claimed.addAll(ends.keySet());
+        return Set.copyOf(claimed);
     }
 
     /**

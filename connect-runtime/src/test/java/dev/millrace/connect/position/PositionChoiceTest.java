@@ -9,6 +9,7 @@ import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import dev.millrace.rows.position.Positions.Kind;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,34 @@ class PositionChoiceTest {
     private void load() {
         shop.commit("orders");
         totals.step("orders");
+    }
+
+    @Test
+    void a_replaced_task_leaves_a_new_table_in_its_successors_claim() {
+        load();
+        log.mirror("shop", "orders", "lines", "notes", "payments");
+
+        lookUpEnds(shop);
+
+        assertThat(sink.kindOf("payments")).isEqualTo(Kind.STEPPED);
+    }
+
+    @Test
+    void a_successor_releases_a_dropped_table_that_a_replaced_task_has_claimed_again() {
+        load();
+        Writer successor = log.mirror("shop", "orders", "lines");
+        lookUpEnds(shop);
+
+        lookUpEnds(successor);
+
+        assertThat(sink.kindOf("notes")).isEqualTo(Kind.PLAIN);
+    }
+
+    private void lookUpEnds(Writer writer) {
+        Set<String> topics = writer.announcer.topics();
+        Map<TopicPartition, Long> own = new HashMap<>(log.ends);
+        own.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+        writer.announcer.beginLookup(topics).apply(own).ifPresent(writer::write);
     }
 
     @Test
