@@ -96,8 +96,13 @@ public final class MirrorPositions {
     /** Stores that a commit of records is no position, so that a task that starts after a kill knows it. */
     public void beforeCommit(Completeness completeness) {
         if (hasPosition
-                && !isUnfinished
                 && !(completeness.isWhole() && completeness.unfinishedTopics().isEmpty())) {
+            noteUnfinished();
+        }
+    }
+
+    private void noteUnfinished() {
+        if (!isUnfinished) {
             port.setUnfinished(true);
             isUnfinished = true;
         }
@@ -124,6 +129,9 @@ public final class MirrorPositions {
             claim(Set.of());
             port.lookUpEnds();
             lookupAtMs = nowMs;
+        }
+        if (!hasPosition && !unfinishedTopics.isEmpty()) {
+            noteUnfinished(); // The commits of a first load have not done so.
         }
         if (looksUp || !hasPosition || !unannounced.isEmpty()) {
             port.announce(

@@ -92,6 +92,17 @@ class MirrorPositionsTest implements MirrorPositions.Port {
         assertThat(announced).containsExactly("{}", "{orders-0=2}", "{lines-0=1}");
     }
 
+    @Test
+    void a_table_that_the_first_position_has_left_out_stays_out_after_a_restart() {
+        hasPosition = false;
+        commit("lines", new Completeness(true, true, Set.of("lines")));
+        mirror.onRestart();
+
+        mirror.afterCommit(Completeness.UNFINISHED, Map.of(), MirrorPositions.LOOKUP_MS);
+
+        assertThat(announced).containsExactly("{}");
+    }
+
     @Override
     public void claimAlso(Set<String> topics) {
         claimed.addAll(topics);
