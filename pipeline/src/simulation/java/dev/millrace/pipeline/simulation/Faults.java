@@ -19,7 +19,9 @@ final class Faults {
         FREEZE_WORKER,
         FREEZE_THREAD,
         CUT_LOG,
+        DELAY_MARKERS,
         STOP_SOURCE,
+        STOP_SOURCE_AND_LOSE_ITS_LOG,
         SLOW_SOURCE,
         STOP_TARGET,
         LOCK_TARGET,
@@ -53,7 +55,9 @@ final class Faults {
             Kind.FREEZE_THREAD,
             Kind.FREEZE_THREAD,
             Kind.CUT_LOG,
+            Kind.DELAY_MARKERS,
             Kind.STOP_SOURCE,
+            Kind.STOP_SOURCE_AND_LOSE_ITS_LOG,
             Kind.SLOW_SOURCE,
             Kind.STOP_TARGET,
             Kind.STOP_TARGET,
@@ -64,7 +68,13 @@ final class Faults {
             List.of(Kind.KILL, Kind.KILL, Kind.FREEZE_THREAD, Kind.CUT_LOG, Kind.STOP_SOURCE, Kind.STOP_TARGET);
 
     private static final Set<Kind> SILENCING = Set.of(
-            Kind.KILL, Kind.KILL_AND_LOSE_DISK, Kind.FREEZE_WORKER, Kind.FREEZE_THREAD, Kind.CUT_LOG, Kind.LOCK_TARGET);
+            Kind.KILL,
+            Kind.KILL_AND_LOSE_DISK,
+            Kind.FREEZE_WORKER,
+            Kind.FREEZE_THREAD,
+            Kind.CUT_LOG,
+            Kind.DELAY_MARKERS,
+            Kind.LOCK_TARGET);
 
     private final World world;
     private final Timeline time;
@@ -145,6 +155,14 @@ final class Faults {
     }
 
     private void strikeOnce(Kind kind) {
+        if (kind == Kind.KILL && time.oneIn(4)) {
+            // The successor starts while its predecessor's last commit is still on its way to the partitions.
+            strike(
+                    Kind.DELAY_MARKERS,
+                    time.anyOf(world.machines()),
+                    "",
+                    time.random().nextLong(SHORT_MS));
+        }
         if (kind != Kind.FREEZE_THREAD && time.oneIn(4)) {
             strike(kind, time.anyOf(world.machines()), "", drawDurationMs(kind));
         } else {
@@ -154,7 +172,7 @@ final class Faults {
 
     private List<Moment> momentsOf(Kind kind) {
         return switch (kind) {
-            case STOP_SOURCE, SLOW_SOURCE ->
+            case STOP_SOURCE, STOP_SOURCE_AND_LOSE_ITS_LOG, SLOW_SOURCE ->
                 List.of(Moment.SOURCE_STATEMENT, Moment.WITHIN_SOURCE_TRANSACTION, Moment.AFTER_LOG_COMMIT);
             case STOP_TARGET, LOCK_TARGET ->
                 List.of(
@@ -212,8 +230,13 @@ final class Faults {
             case CUT_LOG ->
                 (time.oneIn(2) ? List.of(machine) : world.machines())
                         .forEach(each -> world.log().cutOff(each.process(), durationMs));
+            case DELAY_MARKERS -> world.log().delayMarkers(durationMs);
+            case STOP_SOURCE_AND_LOSE_ITS_LOG -> world.shop().goDownAndDiscardLog(durationMs);
             case STOP_SOURCE -> world.shop().server.goDown(durationMs);
-            case SLOW_SOURCE -> world.shop().slowDown(durationMs);
+            case SLOW_SOURCE -> {
+                world.shop().slowDown(durationMs);
+                world.excuses().onSlowSource(time.nowMs(), time.nowMs() + durationMs);
+            }
             case STOP_TARGET -> world.target().goDown(durationMs);
             case LOCK_TARGET -> world.target().lock(durationMs);
             case COMPACT_LOG -> world.log().compact();

@@ -48,6 +48,9 @@ final class Operations {
         if (world.shop().table(Workload.REFUNDS) == null) {
             acts.put("create a table", workload::createRefunds);
         }
+        if (!workload.hasLevels()) {
+            acts.put("add a column", workload::addLevels);
+        }
         if (!isWidened) {
             acts.put("widen a column", this::widen);
         }
@@ -111,6 +114,7 @@ final class Operations {
             Scheduler.pause(world.drawMs(PAUSE_MS_MAX / 4));
             world.events().tell("apply --recompute");
             operator.applyAndRecompute();
+            world.excuses().onRecomputed();
         }
     }
 }

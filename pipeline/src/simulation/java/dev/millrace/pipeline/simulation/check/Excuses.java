@@ -34,6 +34,8 @@ public final class Excuses {
     private final NavigableSet<Long> waitEndsMs = new TreeSet<>();
 
     private long silentUntilMs;
+    private long slowSinceMs;
+    private long slowUntilMs;
 
     public Excuses(Run run, Layout layout, Events events) {
         this.events = events;
@@ -63,6 +65,10 @@ public final class Excuses {
         hasOutdatedPlan = true;
     }
 
+    public void onRecomputed() {
+        hasOutdatedPlan = false;
+    }
+
     /** Notes when records that have waited before one part move on to the next. */
     public void onWaitEnd(long endMs) {
         if (excuses(KnownFault.AS_OF_JUMPS_FORWARD)) {
@@ -75,6 +81,11 @@ public final class Excuses {
         if (excuses(KnownFault.OPEN_STEP_COUNTS_AS_DONE)) {
             silentUntilMs = Math.max(silentUntilMs, endMs);
         }
+    }
+
+    public void onSlowSource(long startMs, long endMs) {
+        slowSinceMs = startMs > slowUntilMs ? startMs : slowSinceMs;
+        slowUntilMs = Math.max(slowUntilMs, endMs);
     }
 
     public void onSilenceUntil(long endMs) {
@@ -98,17 +109,20 @@ public final class Excuses {
         return !layout.hasLog() || (layout.hasPayments() && excuses(KnownFault.COMPARED_TABLE_HIDES_DELAY));
     }
 
-    /** Returns the time that a compared table's "as of" may skip when its rows move on: they have waited for the next comparison. */
-    long jumpMs(String table) {
+    /** Returns the time that a table's "as of" may skip: its changes have waited for a comparison or in a slow source, and now wait in a later part. */
+    long jumpMs(String table, long nowMs) {
+        if (!excuses(KnownFault.AS_OF_JUMPS_FORWARD)) {
+            return 0;
+        }
         boolean isCompared = !layout.hasLog() || table.equals(Workload.PAYMENTS) || table.equals(View.PAID.table());
-        return isCompared && excuses(KnownFault.AS_OF_JUMPS_FORWARD) ? Layout.COMPARISON_PAUSE_MS : 0;
+        return (isCompared ? Layout.COMPARISON_PAUSE_MS : 0) + (nowMs < slowUntilMs ? nowMs - slowSinceMs : 0);
     }
 
     boolean excuses(KnownFault fault) {
         return run.excuses(fault);
     }
 
-    /** Returns whether a table or view may have rows that the source never had, until the end of the run. */
+    /** Returns whether a table or view may have rows that the source never had. */
     boolean mayBeWrong(String table) {
         boolean tears = layout.hasLog() && excuses(KnownFault.COMPARED_TABLE_TEARS_JOIN);
         // Beside a log, a comparison reads its pages without a snapshot.

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,10 +63,10 @@ public final class SourceHistory {
 
     private static String textOf(Map<String, Object> row) {
         var text = new StringBuilder();
-        new TreeMap<>(row).forEach((column, value) -> text.append(column)
-                .append('=')
-                .append(textOfValue(value))
-                .append(' '));
+        Map<String, Object> values = new TreeMap<>(row);
+        values.values().removeIf(Objects::isNull); // A new column is null in the earlier rows.
+        values.forEach((column, value) ->
+                text.append(column).append('=').append(textOfValue(value)).append(' '));
         return text.toString();
     }
 

@@ -75,7 +75,8 @@ public final class VerdictCheck {
     private void checkAsOf(String teller, String table, long asOfMs) {
         if (states.tables().contains(table)
                 && states.isChecked(table)
-                && asOfMs - trueUntilMs(table) > TOLERANCE_MS + excuses.jumpMs(table)) {
+                && asOfMs - trueUntilMs(table)
+                        > TOLERANCE_MS + excuses.jumpMs(table, Scheduler.time().nowMs())) {
             fail(teller + " dates " + table + " " + (asOfMs - trueUntilMs(table))
                     + " ms later than the state that it shows");
         }

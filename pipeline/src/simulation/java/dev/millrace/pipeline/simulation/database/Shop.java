@@ -44,6 +44,12 @@ public final class Shop {
     /** The number of entries that a reader can have by now. */
     int arrived;
 
+    /** The number of entries that the source no longer keeps. */
+    int discarded;
+
+    /** The number of entries that a reader has confirmed. Like PostgreSQL, the source skips them without a word. */
+    int confirmed;
+
     int alterations;
     long slowUntilMs;
 
@@ -79,6 +85,12 @@ public final class Shop {
     /** Lets the log's entries arrive more slowly than they are written, for a time. */
     public void slowDown(long durationMs) {
         slowUntilMs = Math.max(slowUntilMs, Scheduler.time().nowMs() + durationMs);
+    }
+
+    /** Keeps the mirror away for a time, after which the log has lost all entries so far. */
+    public void goDownAndDiscardLog(long durationMs) {
+        server.goDown(durationMs);
+        Scheduler.time().after(durationMs, () -> discarded = entries.size());
     }
 
     public Collection<ShopTable> tables() {

@@ -88,13 +88,21 @@ final class ShopLog implements ChangeLog {
     @Override
     public String resume() throws SQLException {
         ask();
-        next = ((Number) stored.get(POSITION)).intValue();
+        next = Math.max(entryOf(stored), shop.confirmed);
+        if (hasExpired()) {
+            shop.server.events.count("source: the unread log is lost");
+            return "the server has discarded the unread log";
+        }
         return null;
+    }
+
+    private static int entryOf(Map<String, ?> position) {
+        return position.get(POSITION) instanceof Number entry ? entry.intValue() : 0;
     }
 
     @Override
     public boolean hasExpired() {
-        return false;
+        return next < shop.discarded;
     }
 
     @Override
@@ -207,6 +215,7 @@ final class ShopLog implements ChangeLog {
     @Override
     public long confirm(Map<String, ?> durable) throws SQLException {
         requireConnection();
+        shop.confirmed = Math.max(shop.confirmed, entryOf(durable));
         return -1;
     }
 

@@ -16,6 +16,7 @@ public final class Workload {
     public static final String PAYMENTS = "payments";
     public static final String REFUNDS = "refunds";
 
+    private static final String LEVEL = "level";
     private static final int CUSTOMERS_MAX = 6;
     private static final int ORDERS_MAX = 24;
     private static final long SMALL_CHANGE_BYTES = 100;
@@ -114,6 +115,9 @@ public final class Workload {
                 time.oneIn(3) || !shop.rows(CUSTOMERS).containsKey(id)
                         ? Map.of("name", "name " + ++changes, "balance", changes)
                         : Map.of("balance", ++changes));
+        if (hasLevels() && time.oneIn(2)) {
+            shop.put(CUSTOMERS, id, Map.of(LEVEL, ++changes));
+        }
     }
 
     private void deleteOrder(long id) throws SQLException {
@@ -138,6 +142,16 @@ public final class Workload {
             shop.define(ShopTable.of(REFUNDS, "id INTEGER NOT NULL, amount INTEGER", true));
             shop.put(REFUNDS, 0, Map.of("amount", ++changes));
         });
+    }
+
+    public boolean hasLevels() {
+        return shop.table(CUSTOMERS).columns().containsKey(LEVEL);
+    }
+
+    /** Gives the customers a further column, which is null until they change. */
+    public void addLevels() throws SQLException {
+        shop.transact(
+                SMALL_CHANGE_BYTES, () -> shop.define(shop.table(CUSTOMERS).withColumn(LEVEL, "INTEGER")));
     }
 
     /** Adds the region to the key of the orders, or takes it out again. */

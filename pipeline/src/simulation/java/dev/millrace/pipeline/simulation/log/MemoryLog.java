@@ -49,6 +49,11 @@ public final class MemoryLog {
         time.after(durationMs, () -> version++);
     }
 
+    /** Lets some markers of the transactions that end within a time arrive late, as when their partitions change their leaders. */
+    public void delayMarkers(long durationMs) {
+        transactions.markersLateUntilMs = Math.max(transactions.markersLateUntilMs, time.nowMs() + durationMs);
+    }
+
     boolean isReachableBy(SimulatedProcess process) {
         return cutUntilMs.getOrDefault(process, 0L) <= time.nowMs();
     }

@@ -177,6 +177,7 @@ public class MemoryProducer implements Producer<byte[], byte[]> {
     }
 
     private RecordMetadata append(TopicPartition target, long timestamp, byte[] key, byte[] value, Header[] headers) {
+        Scheduler.await(() -> id == null || id.isSettled(), Scheduler.FOREVER);
         try {
             if (id != null && epoch != id.epoch) {
                 throw new InvalidProducerEpochException("Producer attempted to produce with an old epoch.");
@@ -209,6 +210,7 @@ public class MemoryProducer implements Producer<byte[], byte[]> {
         }
         isEmpty = false;
         link.pass(blockMs);
+        link.await(id::isSettled, blockMs);
         requireEpoch();
         Group group = log.group(member.groupId());
         try {

@@ -13,4 +13,5 @@ final class Transaction {
     final Set<Partition> partitions = new LinkedHashSet<>();
     final Map<Group, Map<TopicPartition, OffsetAndMetadata>> offsets = new LinkedHashMap<>();
     boolean isAborted;
+    int missingMarkers;
 }

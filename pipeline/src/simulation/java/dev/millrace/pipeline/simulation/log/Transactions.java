@@ -1,9 +1,13 @@
 package dev.millrace.pipeline.simulation.log;
 
+import dev.millrace.pipeline.simulation.thread.Scheduler;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** The coordinator of transactions. A new epoch of an id aborts its open transaction, and fences its producer. */
@@ -17,10 +21,18 @@ final class Transactions {
         /** Null between two transactions. */
         Transaction open;
 
+        /** The ended transaction whose markers are not all written; null without one. */
+        Transaction ending;
+
         TransactionState state = TransactionState.EMPTY;
 
         /** Whether the present epoch comes from a timeout, and not from a new producer. */
         boolean isEpochOfTimeout;
+
+        /** Returns whether the coordinator takes a further transaction. Until then, a client retries. */
+        boolean isSettled() {
+            return ending == null;
+        }
 
         /** Returns whether a producer has lost its epoch to a timeout alone. An abort gives it the present one. */
         boolean hasTimedOut(int producerEpoch) {
@@ -30,18 +42,23 @@ final class Transactions {
 
     final Map<String, Id> ids = new HashMap<>();
 
+    long markersLateUntilMs;
+
     private final MemoryLog log;
 
     Transactions(MemoryLog log) {
         this.log = log;
     }
 
-    /** Returns the id with its next epoch. */
+    /** Returns the id with its next epoch, once all markers of the former one are written. */
     Id fence(String name) {
         Id id = ids.computeIfAbsent(name, first -> new Id());
-        abortAndFence(id);
+        do {
+            Scheduler.await(id::isSettled, Scheduler.FOREVER);
+            abortAndFence(id);
+            id.isEpochOfTimeout = false;
+        } while (!id.isSettled());
         id.state = TransactionState.EMPTY;
-        id.isEpochOfTimeout = false;
         return id;
     }
 
@@ -67,24 +84,53 @@ final class Transactions {
         return id.open;
     }
 
+    /** Decides the outcome. As in Kafka, the producer may learn it before the partitions do. */
     void end(Id id, boolean commits) {
         Transaction ended = id.open;
         if (ended != null) {
             id.open = null;
-            id.state = commits ? TransactionState.COMPLETE_COMMIT : TransactionState.COMPLETE_ABORT;
+            id.ending = ended;
+            id.state = commits ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT;
             ended.isAborted = !commits;
-            ended.partitions.forEach(partition -> partition.appendMarker(ended));
-            if (commits) {
-                ended.offsets.forEach((group, offsets) -> group.offsets.putAll(offsets));
-            }
-            log.version++;
+            List<Runnable> markers = new ArrayList<>();
+            ended.partitions.forEach(partition -> markers.add(() -> partition.appendMarker(ended)));
+            ended.offsets
+                    .keySet()
+                    .forEach(group -> markers.add(() -> {
+                        Map<TopicPartition, OffsetAndMetadata> offsets = ended.offsets.remove(group);
+                        group.offsets.putAll(commits ? offsets : Map.of());
+                    }));
+            ended.missingMarkers = markers.size();
+            markers.forEach(marker -> whenMarkerArrives(() -> {
+                marker.run();
+                log.version++;
+                if (--ended.missingMarkers == 0) {
+                    id.ending = null;
+                    id.state = commits ? TransactionState.COMPLETE_COMMIT : TransactionState.COMPLETE_ABORT;
+                }
+            }));
         }
     }
 
-    /** Returns whether an open transaction has an offset of the group for any of these partitions. */
+    private void whenMarkerArrives(Runnable write) {
+        long leftMs = markersLateUntilMs - log.time.nowMs();
+        if (leftMs > 0 && log.time.oneIn(2)) {
+            log.events.count("log: a marker is late");
+            log.time.after(log.time.random().nextLong(leftMs), write);
+        } else {
+            write.run();
+        }
+    }
+
+    /** Returns whether a transaction has an offset of the group for any of these partitions, and no marker for it yet. */
     boolean haveOffsets(Group group, Collection<TopicPartition> partitions) {
-        return ids.values().stream()
-                .anyMatch(id -> id.open != null
-                        && partitions.stream().anyMatch(id.open.offsets.getOrDefault(group, Map.of())::containsKey));
+        for (Id id : ids.values()) {
+            Transaction pending = id.isSettled() ? id.open : id.ending;
+            if (pending != null
+                    && partitions.stream().anyMatch(pending.offsets.getOrDefault(group, Map.of())::containsKey)) {
+                return true;
+            }
+        }
+        return false;
     }
 }
