@@ -29,6 +29,7 @@ public final class Excuses {
     private boolean isSplit;
     private boolean hasHaltedJob;
     private boolean hasOutdatedPlan;
+    private boolean isRecomputed;
 
     /** The times at which a wait of records has ended, or will end. */
     private final NavigableSet<Long> waitEndsMs = new TreeSet<>();
@@ -63,10 +64,16 @@ public final class Excuses {
     /** Notes that the jobs have plans for former types or keys, until the operator computes them again. */
     public void onOutdatedPlan() {
         hasOutdatedPlan = true;
+        isRecomputed = false;
     }
 
     public void onRecomputed() {
-        hasOutdatedPlan = false;
+        isRecomputed = true;
+    }
+
+    /** Ends the excuse for a recomputed view. Before, its new plan may still have been applied to rows of the former type. */
+    void onAllTablesEqual() {
+        hasOutdatedPlan &= !isRecomputed;
     }
 
     /** Notes when records that have waited before one part move on to the next. */

@@ -50,6 +50,9 @@ public final class StateCheck {
         try {
             if (read()) {
                 events.count("target: a commit changes rows");
+                if (differences().isEmpty()) {
+                    excuses.onAllTablesEqual();
+                }
                 groups().forEach(this::requireOneState);
                 Scheduler.time().trace(() -> "the target shows " + floors);
             }
