@@ -258,7 +258,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
      * fail.
      */
     private void commitAndRelease(Collection<TopicPartition> partitions) {
-        input.steps.abandon();
+        input.steps.onRebalance();
         input.rewind();
         Map<TopicPartition, OffsetAndMetadata> safe = Map.of();
         try {
@@ -283,7 +283,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void release(Collection<TopicPartition> partitions) {
         try {
-            input.steps.abandon();
+            input.steps.onRebalance();
             instance.task().close(partitions);
         } finally {
             forget(partitions);

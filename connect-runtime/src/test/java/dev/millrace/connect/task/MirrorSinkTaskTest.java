@@ -452,6 +452,23 @@ class MirrorSinkTaskTest {
         }
 
         @Test
+        void a_step_waits_for_a_partition_that_a_rebalance_has_taken_away() {
+            consumer.updatePartitions("t", List.of(new PartitionInfo("t", 1, null, null, null)));
+            announce(1, 1, 0);
+            commit("1=a 2=a");
+
+            consumer.rebalance(PARTITIONS.subList(0, 1));
+            announce(2, 2, 0);
+            commit("3=a 4=a");
+            assertThat(batches).containsExactly("12.");
+
+            consumer.rebalance(PARTITIONS);
+            run(10);
+
+            assertThat(batches).containsExactly("12.", "34.");
+        }
+
+        @Test
         void no_offset_of_an_open_step_is_committed_and_a_pause_starts_it_over() {
             commit(0, "1=" + LARGE);
             announce(0, 2, 8);
