@@ -23,7 +23,7 @@ public final class MirrorPositions {
 
         boolean hasPosition();
 
-        /** Returns whether the topics may have a part of a transaction or of a comparison. */
+        /** Returns whether the topics may have a part of a transaction or of a comparison, as any task has last stored it. */
         boolean isUnfinished();
 
         void setUnfinished(boolean isUnfinished);
@@ -129,6 +129,10 @@ public final class MirrorPositions {
             claim(Set.of());
             port.lookUpEnds();
             lookupAtMs = nowMs;
+            // If another task has stored the note, this one may have been replaced. An own commit rules that out.
+            if (!isUnfinished && unannounced.isEmpty() && hasPosition && port.isUnfinished()) {
+                return;
+            }
         }
         if (!hasPosition && !unfinishedTopics.isEmpty()) {
             noteUnfinished(); // The commits of a first load have not done so.

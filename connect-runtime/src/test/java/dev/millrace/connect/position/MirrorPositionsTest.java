@@ -103,6 +103,18 @@ class MirrorPositionsTest implements MirrorPositions.Port {
         assertThat(announced).containsExactly("{}");
     }
 
+    @Test
+    void a_replaced_task_does_not_announce_its_successors_unfinished_transaction() {
+        commit("orders", Completeness.EQUAL);
+        MirrorPositions replaced = mirror;
+        mirror = start();
+        commit("orders", Completeness.UNFINISHED);
+
+        replaced.afterCommit(Completeness.EQUAL, Map.of(), MirrorPositions.LOOKUP_MS);
+
+        assertThat(announced).containsExactly("{orders-0=1}");
+    }
+
     @Override
     public void claimAlso(Set<String> topics) {
         claimed.addAll(topics);

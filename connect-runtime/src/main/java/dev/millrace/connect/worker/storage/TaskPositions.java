@@ -168,6 +168,7 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
 
     @Override
     public boolean isUnfinished() {
+        sync();
         return locked(() -> store.image.isUnfinished(connector));
     }
 
