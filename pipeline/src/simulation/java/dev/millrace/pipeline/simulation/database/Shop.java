@@ -44,7 +44,7 @@ public final class Shop {
     /** The number of entries that a reader can have by now. */
     int arrived;
 
-    /** The number of entries that the source no longer keeps. */
+    /** The number of entries that the source has deleted. */
     int discarded;
 
     /** The number of entries that a reader has confirmed. Like PostgreSQL, the source skips them without a word. */
