@@ -129,13 +129,12 @@ public final class MirrorPositions {
             claim(Set.of());
             port.lookUpEnds();
             lookupAtMs = nowMs;
-            // If another task has stored the note, this one may have been replaced. An own commit rules that out.
-            if (!isUnfinished && unannounced.isEmpty() && hasPosition && port.isUnfinished()) {
+            if (mayBeReplaced()) {
                 return;
             }
         }
         if (!hasPosition && !unfinishedTopics.isEmpty()) {
-            noteUnfinished(); // The commits of a first load have not done so.
+            noteUnfinished(); // beforeCommit() stores no note until there is a position.
         }
         if (looksUp || !hasPosition || !unannounced.isEmpty()) {
             port.announce(
@@ -149,6 +148,11 @@ public final class MirrorPositions {
             port.setUnfinished(false);
             isUnfinished = false;
         }
+    }
+
+    /** Returns whether another task has stored an unfinished state, while this one has no new commit to show that it is still the writer. */
+    private boolean mayBeReplaced() {
+        return !isUnfinished && unannounced.isEmpty() && hasPosition && port.isUnfinished();
     }
 
     private Map<TopicPartition, Long> take(Set<String> exceptTopics) {

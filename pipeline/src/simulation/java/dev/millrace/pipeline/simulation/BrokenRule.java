@@ -110,7 +110,6 @@ enum BrokenRule {
     // place of their seeds.
     CHANGES_TABLE_OF_OPEN_LOAD(
             HEALING, "connector.jdbc.sink.SinkWriter", "database.createsTablesInTransaction()", "false"),
-
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.LogFollower",

@@ -71,7 +71,7 @@ public final class Excuses {
         isRecomputed = true;
     }
 
-    /** Ends the excuse for a recomputed view. Before, its new plan may still have been applied to rows of the former type. */
+    /** Ends the excuse for a recomputed view. Until the tables are equal, its new plan may run over rows of the former type. */
     void onAllTablesEqual() {
         hasOutdatedPlan &= !isRecomputed;
     }

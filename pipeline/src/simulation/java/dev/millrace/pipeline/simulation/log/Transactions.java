@@ -1,7 +1,6 @@
 package dev.millrace.pipeline.simulation.log;
 
 import dev.millrace.pipeline.simulation.thread.Scheduler;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -87,28 +86,34 @@ final class Transactions {
     /** Decides the outcome. As in Kafka, the producer may learn it before the partitions do. */
     void end(Id id, boolean commits) {
         Transaction ended = id.open;
-        if (ended != null) {
-            id.open = null;
-            id.ending = ended;
-            id.state = commits ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT;
-            ended.isAborted = !commits;
-            List<Runnable> markers = new ArrayList<>();
-            ended.partitions.forEach(partition -> markers.add(() -> partition.appendMarker(ended)));
-            ended.offsets
-                    .keySet()
-                    .forEach(group -> markers.add(() -> {
-                        Map<TopicPartition, OffsetAndMetadata> offsets = ended.offsets.remove(group);
-                        group.offsets.putAll(commits ? offsets : Map.of());
-                    }));
-            ended.missingMarkers = markers.size();
-            markers.forEach(marker -> whenMarkerArrives(() -> {
-                marker.run();
-                log.version++;
-                if (--ended.missingMarkers == 0) {
-                    id.ending = null;
-                    id.state = commits ? TransactionState.COMPLETE_COMMIT : TransactionState.COMPLETE_ABORT;
-                }
-            }));
+        if (ended == null) {
+            return;
+        }
+        id.open = null;
+        id.ending = ended;
+        id.state = commits ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT;
+        ended.isAborted = !commits;
+        ended.missingMarkers = ended.partitions.size() + ended.offsets.size();
+        for (Partition partition : ended.partitions) {
+            whenMarkerArrives(() -> {
+                partition.appendMarker(ended);
+                onMarker(id, ended);
+            });
+        }
+        for (Group group : List.copyOf(ended.offsets.keySet())) {
+            whenMarkerArrives(() -> {
+                Map<TopicPartition, OffsetAndMetadata> offsets = ended.offsets.remove(group);
+                group.offsets.putAll(commits ? offsets : Map.of());
+                onMarker(id, ended);
+            });
+        }
+    }
+
+    private void onMarker(Id id, Transaction ended) {
+        log.version++;
+        if (--ended.missingMarkers == 0) {
+            id.ending = null;
+            id.state = ended.isAborted ? TransactionState.COMPLETE_ABORT : TransactionState.COMPLETE_COMMIT;
         }
     }
 
