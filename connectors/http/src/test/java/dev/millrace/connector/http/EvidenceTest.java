@@ -84,6 +84,49 @@ class EvidenceTest {
     }
 
     @Nested
+    class WithAPartialResult {
+
+        private static final String WHOLE = "{'state':'green','timed_out':false,'_shards':{'failed':0},'hits':ROWS}";
+
+        private final FakeSource source = mirror("/", "http.paging.type", "none");
+
+        @Test
+        void a_count_of_failures_leaves_a_doubt_until_it_is_called_harmless() throws Exception {
+            serve(WHOLE);
+            source.list();
+            assertWhole(source);
+
+            serve(WHOLE.replace(":0", ":1"));
+            source.list();
+            assertDoubt(source, "_shards.failed");
+
+            source.settings.put("http.ignore", "_shards");
+            source.list();
+            assertWhole(source);
+        }
+
+        @Test
+        void a_count_of_failures_without_rows_fails_the_listing() throws Exception {
+            serve(WHOLE);
+            source.list();
+
+            serve(WHOLE.replace(":0", ":3").replace("ROWS", "[]"));
+            assertThatThrownBy(source::list).hasMessageContaining("_shards.failed");
+        }
+
+        @Test
+        void a_first_answer_is_doubted_and_does_not_pass_for_a_good_one() throws Exception {
+            serve(WHOLE.replace("false", "true"));
+            assertThat(source.list()).hasSize(2);
+            assertDoubt(source, "timed_out");
+
+            serve(WHOLE);
+            source.list();
+            assertWhole(source);
+        }
+    }
+
+    @Nested
     class WithAListAsTheAnswer {
 
         @Test

@@ -40,7 +40,8 @@ public final class AnswerShape {
         SortedMap<String, String> values = new TreeMap<>();
         Fact.of(answer, request)
                 .filter(fact -> fact.isInBody() && answer.isNear(fact.place()))
-                .filter(fact -> !fact.usuallyVaries() && !fact.place().equals(paging.place()))
+                .filter(fact -> fact.tellsPartialResult() || !fact.usuallyVaries())
+                .filter(fact -> !fact.place().equals(paging.place()))
                 .forEach(fact -> values.put(withoutNumbers(fact.place()), valueOf(fact)));
         answer.lists.forEach((place, list) -> {
             if (!list.isEmpty()
@@ -68,10 +69,10 @@ public final class AnswerShape {
     /** Learns from a good answer. A number that changes, or that equals the number of the rows, is no status. */
     public void learn(Map<String, String> answer, int rows) {
         answer.forEach((place, value) -> {
-            if (known.size() >= PLACES_MAX && !known.containsKey(place)) {
+            var fact = new Fact(place, value);
+            if (fact.tellsPartialResult() || (known.size() >= PLACES_MAX && !known.containsKey(place))) {
                 return;
             }
-            var fact = new Fact(place, value);
             Set<String> values = known.computeIfAbsent(place, first -> new TreeSet<>());
             values.add(value);
             if (values.contains(ANY)
@@ -95,6 +96,11 @@ public final class AnswerShape {
     /** Returns the facts that no usual name explains, for an API that has not given a good answer yet. */
     public static List<Fact> unexplained(Map<String, String> answer) {
         return facts(answer).filter(fact -> !fact.isHarmless()).toList();
+    }
+
+    /** Returns the facts that tell a partial result. They count even in the first answer, and are never learned as good. */
+    public static Stream<Fact> signsOfPartialResult(Map<String, String> answer) {
+        return facts(answer).filter(Fact::tellsPartialResult);
     }
 
     private static Stream<Fact> facts(Map<String, String> answer) {

@@ -29,6 +29,8 @@ public record Fact(String place, String value) {
     private static final Pattern GOOD = lastWord("ok|success\\w*|succeeded|status|result|done|complete\\w*");
     private static final Pattern STATUS = anyWord("\\w*code|status|state|ret|err|fault|fail");
     private static final Pattern BAD = anyWord("err|fail|incomplete|partial|timed");
+    private static final Pattern PARTIAL =
+            lastWord("(?:failed|failures|timed ?out|partial|incomplete)(?: count| shards| results?)?");
 
     private static Pattern anyWord(String beginnings) {
         return Pattern.compile("\\b(?:" + beginnings + ")");
@@ -84,6 +86,11 @@ public record Fact(String place, String value) {
 
     private boolean isTimeOrDecimal() {
         return value.matches("\\d{4}-\\d\\d-\\d\\d.*|v?\\d+(\\.\\d+)+");
+    }
+
+    /** Returns whether it tells that a part of the request has failed, as {@code "timed_out": true} and {@code "failed": 2} do. */
+    boolean tellsPartialResult() {
+        return value.matches("true|[1-9]\\d*") && isNamed(PARTIAL);
     }
 
     /** Returns whether good answers usually differ in this fact. */

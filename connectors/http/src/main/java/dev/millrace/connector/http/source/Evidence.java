@@ -67,6 +67,10 @@ final class Evidence {
         } else {
             doubtAnswer(changed, excerpt.get());
         }
+        String failed = namesOf(AnswerShape.signsOfPartialResult(answer));
+        if (!failed.isEmpty()) {
+            doubtAnswer(failed, excerpt.get());
+        }
     }
 
     /** @param others empty lists, which lose against the place of the rows only for that */
