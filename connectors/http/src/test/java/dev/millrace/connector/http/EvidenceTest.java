@@ -578,6 +578,24 @@ class EvidenceTest {
         assertDoubt(source, "the field labels of a row has further pages");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{'data':[1],'has_more':FLAG}", "[{'taxes':{'items':[1],'hasMore':FLAG}}]"})
+    void a_cut_list_within_a_row_leaves_a_doubt_until_it_is_called_harmless(String lines) throws Exception {
+        String answer = "[{'id':1,'paid':true,'lines':" + lines + "}]";
+        var source = mirror("/");
+        serve(answer.replace("FLAG", "false"));
+        source.list();
+        assertWhole(source);
+
+        serve(answer.replace("FLAG", "true"));
+        assertThat(source.list()).hasSize(1);
+        assertDoubt(source, "the field lines of a row has further pages");
+
+        source.settings.put("http.ignore", "lines");
+        source.list();
+        assertWhole(source);
+    }
+
     @Test
     void an_envelope_with_the_key_leaves_a_doubt_until_the_place_of_the_rows_is_named() throws Exception {
         serve("{'jsonrpc':'2.0','id':7,'result':ROWS}");

@@ -1,6 +1,6 @@
 package dev.millrace.connector.http.source;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connector.http.json.JsonTrees;
 import dev.millrace.connector.http.paging.AnswerShape;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class Evidence {
     private static final int WAITING_ANSWERS_MAX = 1_000;
     private static final int FIELDS_MAX = 500;
     private static final int NAMED_PLACES_MAX = 5;
+    private static final Pattern HAS_MORE = Pattern.compile("(?i)has_?(?:more|next_?page)");
 
     final ApiMemory memory;
 
@@ -104,17 +106,32 @@ final class Evidence {
         }
     }
 
-    /** A connection of GraphQL within a row has pages of its own, which are not read. */
+    /** A list within a row may have pages of its own, which are not read. Examples are connections of GraphQL, and the lines of Stripe's invoices. */
     void onNestedPages(List<ObjectNode> rows) {
         String cut = names(rows.stream()
                 .flatMap(ObjectNode::propertyStream)
-                .filter(field -> field.getValue().findValues("hasNextPage").contains(BooleanNode.TRUE))
+                .filter(field -> hasCutList(field.getValue()))
                 .map(Map.Entry::getKey));
         if (!cut.isEmpty()) {
             doubt(Code.INCOMPLETE_TARGET.of(
                     "The list in the field {} of a row has further pages, which are not read; ask for more of its items, give it a source of its own, or list it in {http.ignore}.",
                     cut));
         }
+    }
+
+    private static boolean hasCutList(JsonNode value) {
+        for (Map.Entry<String, JsonNode> field : value.properties()) {
+            if (field.getValue().booleanValue()
+                    && HAS_MORE.matcher(field.getKey()).matches()) {
+                return true;
+            }
+        }
+        for (JsonNode part : value) {
+            if (hasCutList(part)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void onSkippedRows(Stream<String> flags) {

@@ -192,10 +192,7 @@ final class Listing {
         if (isWholeAnswer && !reader.isOneRow()) {
             evidence.onPlainList(rows, SettingValues.text(config.settings, SourceConfig.ROWS));
         }
-        if (page.address().body() != null
-                && PageAddress.isGraphQl(page.address().body())) {
-            evidence.onNestedPages(rows);
-        }
+        evidence.onNestedPages(rows);
         if (ownKey.isEmpty() && rows.size() == 1) {
             evidence.onLoneRow(
                     rows.get(0), isWholeAnswer ? page.envelope().failures() : List.of(), () -> reader.excerpt(page));
