@@ -4,11 +4,14 @@ import static dev.millrace.connector.iceberg.FakeWorker.struct;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.iceberg.catalog.Lake;
+import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.rows.connect.TableHeader;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,6 +20,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -216,9 +221,81 @@ class IdentityTest {
         worker.flush();
         worker.stop();
         changeCatalog("DELETE FROM iceberg_tables");
-        worker.put(2, "b");
+        try (var warnings = new LoggedWarnings(IcebergSinkConnector.class)) {
+            worker.put(2, "b");
+            worker.flush();
+            assertThat(worker.table().location()).endsWith("/default/orders");
+            assertThat(warnings.lines()).isEmpty();
+        }
+    }
+
+    private void writeFirstTable() {
+        worker.put(1, "a");
         worker.flush();
-        assertThat(worker.table().location()).endsWith("/default/orders");
+        worker.stop();
+    }
+
+    private void assertNextTableWarns(String ownFolder, String... words) {
+        try (var warnings = new LoggedWarnings(IcebergSinkConnector.class)) {
+            worker.put(2, "b");
+            worker.flush();
+            assertThat(worker.table().location()).endsWith("/default/" + ownFolder);
+            assertThat(warnings.lines()).singleElement().asString().contains(words);
+        }
+    }
+
+    @Test
+    void a_table_that_moves_to_another_namespace_keeps_its_folder_to_itself() throws SQLException {
+        writeFirstTable();
+        changeCatalog("UPDATE iceberg_tables SET table_namespace = 'archive.old'");
+        assertNextTableWarns("orders-2", "archive.old.orders");
+    }
+
+    @Test
+    void two_catalogs_in_one_warehouse_share_no_folder() {
+        writeFirstTable();
+        worker.settings.put("iceberg.catalog.url", "jdbc:sqlite:" + folder.resolve("other.db"));
+        assertNextTableWarns("orders-2", "catalog.db");
+    }
+
+    @Test
+    void a_table_that_is_unreadable_is_named_and_keeps_its_folder_to_itself() throws SQLException {
+        writeFirstTable();
+        changeCatalog(
+                "UPDATE iceberg_tables SET table_name = 'broken', metadata_location = metadata_location || '.json'");
+        assertNextTableWarns("orders-2", "default.broken", "can't be read");
+    }
+
+    @Test
+    void no_table_is_created_while_the_store_of_another_is_unavailable() throws SQLException, IOException {
+        writeFirstTable();
+        changeCatalog("UPDATE iceberg_tables SET table_name = 'old', metadata_location = 's3://lake/v1.metadata.json'");
+        HttpServer store = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        store.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+        store.start();
+        try {
+            worker.settings.putAll(Map.of(
+                    "store.url", "http://127.0.0.1:" + store.getAddress().getPort(),
+                    "s3.region", "us-east-1",
+                    "aws.access.key.id", "id",
+                    "aws.secret.access.key", "secret"));
+            assertThatThrownBy(
+                            () -> worker.lake().create("orders", new Schema(), PartitionSpec.unpartitioned(), Map.of()))
+                    .hasCauseInstanceOf(UnavailableException.class);
+            assertThat(worker.lake().tableNames()).containsExactly("old");
+        } finally {
+            store.stop(0);
+        }
+    }
+
+    @Test
+    void a_folder_with_metadata_of_an_unknown_catalog_is_taken_with_a_warning() throws IOException {
+        Files.createFile(Files.createDirectories(folder.resolve("warehouse/default/orders/metadata"))
+                .resolve("v1.metadata.json"));
+        assertNextTableWarns("orders", "another catalog");
     }
 
     @Test

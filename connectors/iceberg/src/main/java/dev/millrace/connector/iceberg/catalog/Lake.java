@@ -2,7 +2,6 @@ package dev.millrace.connector.iceberg.catalog;
 
 import dev.millrace.connector.iceberg.config.CatalogConfig;
 import dev.millrace.rows.contract.problem.Code;
-import dev.millrace.rows.contract.problem.ProblemException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +13,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
@@ -34,7 +32,6 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
-import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RESTException;
 import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.jdbc.UncheckedSQLException;
@@ -171,40 +168,12 @@ public final class Lake implements AutoCloseable {
         }
     }
 
-    /** A renamed table keeps its folder. In a shared one, other engines would take each table's files for orphans of the other. */
     private String freeFolder(String name) throws IOException {
         String usual = String.join("/", config.warehouse(), String.join("/", namespace.levels()), name);
         // A REST catalog may hand out credentials for the store only with the table.
-        if (!(catalog() instanceof JdbcCatalog)
-                || !storage.locate(usual, config.catalogProperties()).exists()) {
-            return usual;
-        }
-        Map<String, String> taken = tablesByFolder();
-        taken.values().remove(name); // Another sink may have been first.
-        String free = usual;
-        for (int number = 2; taken.containsKey(free); number++) {
-            free = usual + "-" + number;
-        }
-        if (!free.equals(usual)) {
-            Code.TABLE_MISMATCH.warn(
-                    "The new table {} gets the folder {}, since table {} has the usual one; give the new folder to readers that don't use the catalog.",
-                    name,
-                    free,
-                    taken.get(usual));
-        }
-        return free;
-    }
-
-    private Map<String, String> tablesByFolder() {
-        Map<String, String> tables = new HashMap<>();
-        for (String name : tableNames()) {
-            try {
-                Optional.ofNullable(load(name)).ifPresent(table -> tables.put(table.location(), name));
-            } catch (NotFoundException | ProblemException unreadable) {
-                // Its files are gone, or in a store that the sink can't write.
-            }
-        }
-        return tables;
+        return catalog() instanceof JdbcCatalog jdbc
+                ? new TableFolders(jdbc, config, storage).claim(TableIdentifier.of(namespace, name), usual)
+                : usual;
     }
 
     private static void createIfMissing(SupportsNamespaces namespaces, Namespace namespace) {
