@@ -313,6 +313,19 @@ class IcebergSourceConnectorTest extends SourceConnectorContract {
         }
     }
 
+    @Test
+    void warns_of_rows_with_the_same_key() throws Exception {
+        produce(0, 2);
+        sink.put(1, "a");
+        sink.flush();
+        try (var warnings = new LoggedWarnings(IcebergSourceConnector.class)) {
+            assertThat(run()).hasSize(2);
+            offsets.clear();
+            assertThat(run("key.fields", "note")).hasSize(2);
+            assertThat(warnings.lines()).singleElement().asString().contains("orders", "the same key", "note");
+        }
+    }
+
     private void fill(String table) {
         try (var writer = new FakeWorker(folder, "iceberg.table", table, "iceberg.existing.rows", "keep")) {
             writer.topicId = UUID.randomUUID().toString();

@@ -19,9 +19,11 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
@@ -49,6 +51,7 @@ public final class LakeReader implements ReadAhead.Reader {
     private final Lake lake;
     private final TableTopics tableTopics;
     private final Map<String, SnapshotOffset> offsets = new HashMap<>();
+    private final Set<String> tablesWithRepeatedKeys = new HashSet<>();
     private final List<SourceRecord> batch = new ArrayList<>();
 
     private long batchBytes;
@@ -178,6 +181,12 @@ public final class LakeReader implements ReadAhead.Reader {
                             offsets.put(name, next);
                         });
             }
+        }
+        if (records.repeatedKeys.isFound() && tablesWithRepeatedKeys.add(name)) {
+            Code.MISSING_KEY.warn(
+                    "Table {} has rows with the same key ({}), and a target table keeps only the last of them; correct them, or choose other {key.fields}.",
+                    name,
+                    String.join(", ", records.key));
         }
         end(name, records, from.withRows(SnapshotOffset.ALL));
     }

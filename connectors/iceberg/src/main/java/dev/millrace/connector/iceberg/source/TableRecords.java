@@ -29,10 +29,11 @@ final class TableRecords {
 
     final List<NestedField> columns;
     final Map<String, String> partition;
+    final List<String> key;
+    final RepeatedKeys repeatedKeys = new RepeatedKeys();
 
     private final String name;
     private final TableTopics.Topic topic;
-    private final List<String> key;
     private final Schema valueSchema;
     private final @Nullable Schema keySchema;
 
@@ -92,6 +93,9 @@ final class TableRecords {
                 throw e.in(field.name());
             }
         }
+        if (keySchema != null) {
+            repeatedKeys.add(keyIn(row));
+        }
         return named(new SourceRecord(
                 partition,
                 offset.toMap(),
@@ -100,6 +104,14 @@ final class TableRecords {
                 keySchema == null ? null : keyOf(value),
                 valueSchema,
                 value));
+    }
+
+    private @Nullable Object[] keyIn(@Nullable Object[] row) {
+        @Nullable Object[] parts = new Object[key.size()];
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = row[valueSchema.field(key.get(i)).index()];
+        }
+        return parts;
     }
 
     private <R extends ConnectRecord<R>> R named(R record) {
