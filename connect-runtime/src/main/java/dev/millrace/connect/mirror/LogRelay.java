@@ -203,6 +203,8 @@ public final class LogRelay {
             isConsistent = true;
         } else if (event instanceof SourceEvent.Outdated named) {
             outdated = named;
+        } else if (event instanceof SourceEvent.Heartbeat heartbeat) {
+            out.onReadUntil(heartbeat.time());
         } else if (event instanceof SourceEvent.CaughtUp) {
             hasCaughtUp = true;
         } else if (round != null) { // The rows of a cancelled reading may still arrive.

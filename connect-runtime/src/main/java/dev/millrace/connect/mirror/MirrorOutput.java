@@ -1,6 +1,7 @@
 package dev.millrace.connect.mirror;
 
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.producer.RecordBlock;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -19,6 +20,9 @@ public interface MirrorOutput {
 
     /** Sets the source's time for the next records. */
     void setTime(long epochMicros);
+
+    /** Notes that the records so far have all changes of the source up to a time. */
+    void onReadUntil(SourceTime time);
 
     void store(SourceEvent.Offset offset);
 

@@ -1,5 +1,6 @@
 package dev.millrace.connect.position;
 
+import dev.millrace.rows.contract.SourceTime;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,13 +9,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which commits of a mirror are positions, and announces them. Task's thread only. */
 public final class MirrorPositions {
     /** Others may write to a mirror's topics too. Its readers get those records after at most this time. */
     public static final long LOOKUP_MS = 5_000;
 
-    /** The mirror's side of the topic of positions. Only the announcements don't wait for the brokers. */
+    /** The mirror's side of the topic of positions. Only announcements and heartbeats don't wait for the brokers. */
     public interface Port {
         /** Claims further topics, and looks up their ends. */
         void claimAlso(Set<String> topics);
@@ -30,6 +32,9 @@ public final class MirrorPositions {
 
         /** See {@link Announcer#announce}. */
         void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled);
+
+        /** Tells that the last announcement has all changes up to a time. */
+        void sendHeartbeat(SourceTime time);
     }
 
     /**
@@ -54,6 +59,7 @@ public final class MirrorPositions {
     private boolean isUnfinished;
     private boolean needsConfirmation;
     private long lookupAtMs;
+    private @Nullable SourceTime unannouncedTime;
 
     /**
      * @param writtenTopics the topics that have got records, or whose tables were found empty
@@ -108,6 +114,11 @@ public final class MirrorPositions {
         }
     }
 
+    /** Notes that the committed records have all changes up to a time. Readers learn that once those are part of a position. */
+    public void onCommittedUntil(SourceTime time) {
+        unannouncedTime = time;
+    }
+
     /** Call it whenever all records are committed, also without new ones. */
     public void afterCommit(Completeness completeness, Map<TopicPartition, Long> written, long nowMs) {
         unannounced.putAll(written);
@@ -143,6 +154,10 @@ public final class MirrorPositions {
                     topic -> !unfinishedTopics.contains(topic)
                             && writtenTopics.get().contains(topic));
             hasPosition = true;
+        }
+        if (unannouncedTime != null) {
+            port.sendHeartbeat(unannouncedTime.without(unfinishedTopics.stream()));
+            unannouncedTime = null;
         }
         if (isUnfinished && unfinishedTopics.isEmpty()) {
             port.setUnfinished(false);

@@ -55,6 +55,9 @@ public final class PositionImage {
             writer.add(announcement, offset, timeMs, compactedUntil);
         } else if (record instanceof PositionRecord.Posting posting) {
             writer.notes.put(posting.name(), new Positions.Note(offset, posting.text()));
+            if (Heartbeats.isOne(posting)) {
+                writer.onHeartbeat(Heartbeats.timeOf(posting));
+            }
         } else if (record instanceof Claim claim) {
             release(writer);
             writer.claim = claim;
@@ -142,7 +145,7 @@ public final class PositionImage {
         return known == null ? new WriterHistory(connector) : known;
     }
 
-    private boolean isDeployed(WriterHistory writer) {
+    boolean isDeployed(WriterHistory writer) {
         return writer.claim != null
                 && deployed.exists(writer.name, writer.isMirror())
                 && deployed.allWorkersHavePositions();
@@ -177,8 +180,10 @@ public final class PositionImage {
         }
     }
 
-    /** A halted mirror stays at its last position, and so holds nothing up. */
-    /** An operation stops a job together with its sinks. Those must not leave its views behind in their last moments. */
+    /**
+     * A halted mirror stays at its last position, and so holds nothing up. An operation stops a job together with its sinks, which must not
+     * leave its views behind in their last moments.
+     */
     boolean isHaltedJob(WriterHistory writer) {
         return !writer.isMirror() && deployed.isHalted(writer.name) && !deployed.isSuspended(writer.name);
     }

@@ -3,6 +3,7 @@ package dev.millrace.connect.position;
 import dev.millrace.connect.position.PositionRecord.Announcement;
 import dev.millrace.connect.position.PositionRecord.Claim;
 import dev.millrace.connect.position.PositionRecord.Lineage;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.position.Positions;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,16 @@ final class WriterHistory {
     /** A state is kept while its age, counted in numbers, is below so many times its {@link #roundness}. */
     private static final int AGE_PER_ROUNDNESS = 128;
 
-    /** @param input null for a mirror */
-    record State(TopicEnds ends, @Nullable Lineage input, long timeMs) {}
+    /**
+     * @param input null for a mirror
+     * @param timeMs the time of its announcement
+     * @param sourceTime the mirror's last heartbeat before the next state; null without one
+     */
+    record State(
+            TopicEnds ends,
+            @Nullable Lineage input,
+            long timeMs,
+            @Nullable SourceTime sourceTime) {}
 
     final String name;
     final NavigableMap<Long, State> states = new TreeMap<>();
@@ -36,6 +46,10 @@ final class WriterHistory {
     Claim claim;
 
     long generation;
+
+    /** The latest times of a mirror's heartbeats; null without any. */
+    @Nullable
+    SourceTime sourceTime;
 
     /** The ends of the last announcement, and those of a mirror's first load as far as they are known. */
     TopicEnds announced = TopicEnds.NONE;
@@ -75,6 +89,32 @@ final class WriterHistory {
     State at(long number) {
         Map.Entry<Long, State> entry = states.floorEntry(number);
         return entry == null ? null : entry.getValue();
+    }
+
+    /** Returns the last state whose ends a reader has reached. Ends only grow, so the states before it are reached too. */
+    @Nullable
+    State lastWithin(Predicate<TopicEnds> areReached) {
+        List<State> all = List.copyOf(states.values());
+        State found = null;
+        for (int low = 0, high = all.size(); low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (areReached.test(all.get(middle).ends())) {
+                found = all.get(middle);
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return found;
+    }
+
+    /** A replaced task may send an earlier time than its successor has. Both are true. */
+    void onHeartbeat(SourceTime time) {
+        sourceTime = sourceTime == null ? time : time.max(sourceTime);
+        if (!states.isEmpty()) {
+            State last = states.lastEntry().getValue();
+            states.put(states.lastKey(), new State(last.ends(), last.input(), last.timeMs(), sourceTime));
+        }
     }
 
     @Nullable
@@ -133,7 +173,7 @@ final class WriterHistory {
         }
         lastInput = record.input();
         states.tailMap(number).clear();
-        states.put(number, new State(ends, record.input(), timeMs));
+        states.put(number, new State(ends, record.input(), timeMs, sourceTime));
         forgetBefore(timeMs - AGE_MS_MAX);
         if (states.size() > thinnedSize + AGE_PER_ROUNDNESS) {
             thin();

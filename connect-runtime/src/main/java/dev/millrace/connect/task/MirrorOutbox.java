@@ -12,6 +12,7 @@ import dev.millrace.connect.task.MirrorChange.Rows;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.batch.RowBatch;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.ArrayDeque;
@@ -59,6 +60,7 @@ public final class MirrorOutbox implements MirrorOutput {
     /** Null unless the mirror feeds a history. */
     private @Nullable Long timeMicros;
 
+    private @Nullable SourceTime uncommittedTime;
     private long lastGroup;
     private long transactionStartMs;
     private boolean mustCommit;
@@ -116,6 +118,11 @@ public final class MirrorOutbox implements MirrorOutput {
     @Override
     public void setTime(long epochMicros) {
         timeMicros = epochMicros;
+    }
+
+    @Override
+    public void onReadUntil(SourceTime time) {
+        uncommittedTime = time;
     }
 
     private Header timeOf(String topic) {
@@ -183,6 +190,7 @@ public final class MirrorOutbox implements MirrorOutput {
             uncommittedTopics.clear();
             group = null;
             lastOffset = null;
+            uncommittedTime = null;
             delivery.rollBack();
             offsets.onAbort();
         }
@@ -244,6 +252,10 @@ public final class MirrorOutbox implements MirrorOutput {
         uncommittedTopics.clear();
         mustCommit = false;
         if (positions != null) {
+            if (uncommittedTime != null) {
+                positions.onCommittedUntil(uncommittedTime);
+                uncommittedTime = null;
+            }
             positions.afterCommit(completeness, delivery.takeEnds(), nowMs);
         }
     }

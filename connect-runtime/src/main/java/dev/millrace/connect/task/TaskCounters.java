@@ -1,10 +1,12 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +35,7 @@ public final class TaskCounters {
     private final AtomicLong retried = new AtomicLong();
     private final AtomicLong deadLettered = new AtomicLong();
     private volatile long lag = -1;
+    private volatile @Nullable Map<String, SourceTime> sourceTimes;
     private volatile int undelivered;
     private volatile boolean idle;
     private volatile boolean isAtEnd;
@@ -126,6 +129,15 @@ public final class TaskCounters {
 
     void lag(long records) {
         lag = records;
+    }
+
+    void sourceTimes(Map<String, SourceTime> byWriter) {
+        sourceTimes = byWriter;
+    }
+
+    /** The source's time of what a sink has written, by the mirror or job that it reads; null until it has its partitions. */
+    public @Nullable Map<String, SourceTime> sourceTimes() {
+        return sourceTimes;
     }
 
     void idle(boolean nothingToDo) {

@@ -8,6 +8,7 @@ import dev.millrace.connect.position.MirrorPositions.Completeness;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceTime;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -129,6 +130,7 @@ public final class WorkerMirrorTask implements WorkerTask {
                 isEqual = true;
                 hasBeenEqual = true;
                 counters.vitals().onCompared(roundStartMs);
+                ports.outbox().onReadUntil(new SourceTime(roundStartMs));
                 end(schedule.nextStartMs(roundStartMs, nowMs));
             }
         } catch (TaskStoppingException e) {

@@ -35,6 +35,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final SinkDelivery delivery;
     private final SinkOffsets offsets;
     private final SinkLag lag;
+    private final SinkTimes times;
     private final SinkInstance instance;
     private final BadRecordSearch search;
     private final Vitals vitals;
@@ -63,6 +64,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 new SinkPolling(settings, consumer, ports, transformations, converters, topicsInUse, clock, metrics);
         this.offsets = input.offsets;
         this.lag = new SinkLag(consumer, settings.counters(), input.whole);
+        this.times = new SinkTimes(input, ports.positions(), settings.counters());
         this.instance = new SinkInstance(settings, input.context);
         this.search = new BadRecordSearch(settings, instance, input.batch, offsets, clock);
         this.delivery = new SinkDelivery(settings, input, instance, search, clock);
@@ -131,6 +133,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             approach(end, nowMs);
         }
         lag.update(nowMs, input.batch.size());
+        times.update(nowMs);
         boolean settled = !anythingCame && !delivery.awaitsRetry() && !offsets.areUnderWay();
         if (settled && nowMs >= lastCommitMs + SinkPolling.POLL_MS_MAX && offsets.areBehind()) {
             // There is time to commit now, and an early commit leaves less to deliver again after a crash.
@@ -231,6 +234,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         flushed = null;
         input.pauses.assigned();
         lag.onAssigned();
+        times.setAssigned(true);
         if (!partitions.isEmpty()) {
             input.steps.onRebalance();
             instance.task().open(partitions);
@@ -291,6 +295,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     }
 
     private void forget(Collection<TopicPartition> partitions) {
+        times.setAssigned(false);
         offsets.remove(partitions);
         input.batch.revoked(partitions);
         input.context.revoked(partitions);

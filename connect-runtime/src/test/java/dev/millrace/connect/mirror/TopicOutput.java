@@ -3,6 +3,7 @@ package dev.millrace.connect.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -61,6 +62,11 @@ final class TopicOutput implements MirrorOutput {
 
     @Override
     public void commit() {}
+
+    @Override
+    public void onReadUntil(SourceTime time) {
+        sent.add("until " + time.ms());
+    }
 
     @Override
     public void setTime(long epochMicros) {

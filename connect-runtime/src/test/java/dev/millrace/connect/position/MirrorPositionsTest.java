@@ -4,6 +4,7 @@ import static dev.millrace.connect.position.TestPositions.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.position.MirrorPositions.Completeness;
+import dev.millrace.rows.contract.SourceTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -113,6 +114,32 @@ class MirrorPositionsTest implements MirrorPositions.Port {
         replaced.afterCommit(Completeness.EQUAL, Map.of(), MirrorPositions.LOOKUP_MS);
 
         assertThat(announced).containsExactly("{orders-0=1}");
+    }
+
+    @Test
+    void a_heartbeat_waits_for_the_position_that_has_its_changes() {
+        mirror.onCommittedUntil(new SourceTime(10));
+        commit("orders", Completeness.UNFINISHED);
+        assertThat(announced).isEmpty();
+
+        commit("orders", Completeness.EQUAL);
+        commit("orders", Completeness.EQUAL);
+
+        assertThat(announced).containsExactly("{orders-0=2}", "as of 10 {}", "{orders-0=3}");
+    }
+
+    @Test
+    void a_heartbeat_leaves_out_a_table_in_the_middle_of_its_comparison() {
+        mirror.onCommittedUntil(new SourceTime(10));
+
+        commit("lines", new Completeness(true, true, Set.of("lines")));
+
+        assertThat(announced).endsWith("as of 10 {lines=0}");
+    }
+
+    @Override
+    public void sendHeartbeat(SourceTime time) {
+        announced.add("as of " + time.ms() + " " + time.older());
     }
 
     @Override

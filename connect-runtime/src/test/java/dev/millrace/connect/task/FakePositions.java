@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.Map;
@@ -74,6 +75,11 @@ public final class FakePositions implements Positions {
     @Override
     public void claim(Set<String> topics) {
         throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public Map<String, SourceTime> timesAt(Map<TopicPartition, Long> offsets) {
+        return Map.of();
     }
 
     @Override

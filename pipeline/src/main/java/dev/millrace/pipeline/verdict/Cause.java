@@ -14,4 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record Cause(Verdict verdict, String part, @Nullable Code code, String text) {
     static final Comparator<Cause> WORST_FIRST =
             Comparator.comparing((Cause cause) -> cause.code == null).thenComparing(Cause::verdict);
+
+    static Cause behind(String part, long delayMs) {
+        return new Cause(Verdict.BEHIND, part, null, part + " is " + delayMs / 1_000 + " s behind its input");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.verdict;
 
+import dev.millrace.rows.contract.SourceTime;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param tables those of a sink, or the checks of a job, each with the topics that it follows from
  * @param cause holds for all its topics; null while it works and keeps up
  * @param causes those that hold only for one of its tables or outputs
- * @param asOf the time up to which it has handled its input; null if unknown
+ * @param asOf the time up to which it has handled its input, by its own backlog; null if unknown
+ * @param times the source's time of its last position under its own name, or for a sink those that it has written, by their writers
+ * @param compared the outputs of a mirror that change only with its comparisons
+ * @param onlyCompares whether it is a mirror that reads no table from a log
  */
 record Stage(
         String name,
@@ -20,4 +24,7 @@ record Stage(
         @Nullable Cause cause,
         Map<String, Cause> causes,
         @Nullable Long asOf,
+        Map<String, SourceTime> times,
+        Set<String> compared,
+        boolean onlyCompares,
         Map<String, Long> rows) {}

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.verdict;
 
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.health.WrittenTimes;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plan.TargetState;
@@ -12,6 +13,7 @@ import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
@@ -29,10 +31,18 @@ import org.jspecify.annotations.Nullable;
  * Finds the causes in the status of one part. No clock and no I/O.
  *
  * @param mirror null unless it is one
+ * @param position the source's time of its last position; null unless it is a mirror or job that has one
+ * @param ofNewSink the times that its tables have if it is a sink that has written nothing, by their writers
  * @param isLoading whether it is a source with an end that it has yet to reach, or a mirror that has yet to find its tables
  */
 record StageReader(
-        ConnectorPlan plan, StatusDetails details, @Nullable MirrorFigures mirror, boolean isLoading, long nowMs) {
+        ConnectorPlan plan,
+        StatusDetails details,
+        @Nullable MirrorFigures mirror,
+        @Nullable SourceTime position,
+        Map<String, SourceTime> ofNewSink,
+        boolean isLoading,
+        long nowMs) {
     /** Tasks measure their backlog every two seconds, and a file sink or a job may gather records for some more. */
     static final long BEHIND_MS = 10_000;
 
@@ -46,12 +56,9 @@ record StageReader(
      */
     Stage read(Set<String> inputs, Set<String> outputs, Set<String> lost, @Nullable List<Problem> atEnd) {
         Map<String, Cause> causes = new HashMap<>();
-        if (mirror != null && atEnd == null) {
-            mirror.phases().forEach((topic, phase) -> {
-                if (phase.equals(Phase.LOADING.label()) || phase.equals(Phase.WAITING.label())) {
-                    causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic));
-                }
-            });
+        if (atEnd == null) {
+            Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
+                    .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
         }
         Map<String, Set<String>> tables = tables(inputs);
         Cause ofAll = atEnd == null ? state() : null;
@@ -73,7 +80,45 @@ record StageReader(
                         "finds no table for " + topic + "; restore it, or take it out of its sink")));
         Map<String, Long> rows = new HashMap<>();
         details.tasks().forEach(task -> rows.putAll(task.activity().rows()));
-        return new Stage(plan.name(), tables, inputs, outputs, ofAll, causes, atEnd == null ? asOf() : null, rows);
+        return new Stage(
+                plan.name(),
+                tables,
+                inputs,
+                outputs,
+                ofAll,
+                causes,
+                atEnd == null ? asOf() : null,
+                atEnd == null ? times() : Map.of(),
+                topicsIn(Phase.COMPARED).collect(Collectors.toSet()),
+                onlyCompares(),
+                rows);
+    }
+
+    private Stream<String> topicsIn(Phase phase) {
+        return mirror == null
+                ? Stream.empty()
+                : mirror.phases().entrySet().stream()
+                        .filter(topic -> topic.getValue().equals(phase.label()))
+                        .map(Map.Entry::getKey);
+    }
+
+    private boolean onlyCompares() {
+        return mirror != null && !mirror.phases().isEmpty() && mirror.allAre(Phase.COMPARED);
+    }
+
+    /** All tables of a halted mirror wait, also those that it has loaded. */
+    private boolean restsAtPosition(String topic) {
+        return mirror != null && mirror.halted() && position != null && position.of(topic) != SourceTime.UNKNOWN_MS;
+    }
+
+    private Map<String, SourceTime> times() {
+        if (position != null) {
+            return Map.of(plan.name(), position);
+        }
+        Map<String, SourceTime> written = new HashMap<>(ofNewSink);
+        WrittenTimes.earliest(details.parts().map(part -> part.activity().sourceTimes()))
+                .forEach(written::replace);
+        return written;
     }
 
     private Map<String, Set<String>> tables(Set<String> inputs) {
@@ -120,11 +165,9 @@ record StageReader(
             return cause(Verdict.LOADING, null, "has yet to reach the end of its input");
         }
         // A comparison is as old as its pause, which the user has chosen.
-        boolean compares = mirror != null && mirror.phases().containsValue(Phase.COMPARED.label());
+        boolean compares = position == null ? topicsIn(Phase.COMPARED).findAny().isPresent() : onlyCompares();
         Long asOf = asOf();
-        return asOf == null || compares || nowMs - asOf <= BEHIND_MS
-                ? null
-                : cause(Verdict.BEHIND, null, "is " + (nowMs - asOf) / 1_000 + " s behind its input");
+        return asOf == null || compares || nowMs - asOf <= BEHIND_MS ? null : Cause.behind(plan.name(), nowMs - asOf);
     }
 
     private String words(Trouble trouble) {
@@ -155,10 +198,17 @@ record StageReader(
         if (details.tasks().stream().anyMatch(task -> task.state() == RunState.UNASSIGNED)) {
             return null;
         }
-        long delayMs = mirror == null ? 0 : Objects.requireNonNullElse(mirror.delayMs(), 0L);
+
         return details.tasks().stream()
                 .flatMap(task -> Stream.ofNullable(task.activity().flow().behindSince()))
-                .reduce(nowMs - delayMs, Math::min);
+                .reduce(readUntilMs(), Math::min);
+    }
+
+    private long readUntilMs() {
+        if (mirror == null) {
+            return nowMs;
+        }
+        return position != null ? position.ms() : nowMs - Objects.requireNonNullElse(mirror.delayMs(), 0L);
     }
 
     private Cause cause(Verdict verdict, @Nullable Code code, String words) {

@@ -8,10 +8,12 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.storage.PositionStore;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.Outline;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
@@ -83,7 +85,7 @@ public final class Verdicts {
         parts.values().forEach(part -> lost.addAll(lostBy(part)));
         Map<String, Stage> stages = new HashMap<>();
         parts.forEach((name, part) -> stages.put(name, stage(part)));
-        var judge = new Judge(stages.values());
+        var judge = new Judge(stages.values(), nowMs);
         List<PipelineVerdict> verdicts = new ArrayList<>();
         for (int i = 0; i < deployments.size(); i++) {
             Deployment deployment = deployments.get(i);
@@ -157,7 +159,18 @@ public final class Verdicts {
                 && (mirror == null
                         ? worker.plugins().has(part.config(), Trait.STORED)
                         : mirror.phases().isEmpty());
-        return new StageReader(plan, worker.statuses().details(plan, part.type()), mirror, isLoading, nowMs)
+        PositionStore positions = worker.storage().positions();
+        SourceTime position = positions == null ? null : positions.timeOf(name);
+        Map<String, SourceTime> ofNewSink =
+                positions == null || part.type() != ConnectorType.SINK ? Map.of() : positions.timesOfNewReader(inputs);
+        return new StageReader(
+                        plan,
+                        worker.statuses().details(plan, part.type()),
+                        mirror,
+                        position,
+                        ofNewSink,
+                        isLoading,
+                        nowMs)
                 .read(inputs, outputs, wanted(lostBy(part)), atEnd.get(name));
     }
 

@@ -68,7 +68,7 @@ enum BrokenRule {
                     if (store().read().containsKey(topic)) {
             """),
     JUDGES_WITHOUT_INPUTS(TRUE_VERDICTS, "pipeline.verdict.Judge", "writer.inputs().forEach(this::addWritersOf);", ""),
-    IS_NEVER_BEHIND(TRUE_VERDICTS, "pipeline.verdict.StageReader", "nowMs - asOf <= BEHIND_MS", "true"),
+    IS_NEVER_BEHIND(TRUE_VERDICTS, "pipeline.verdict.Judge", "delayMs > StageReader.BEHIND_MS", "false"),
 
     COMPARES_BEFORE_LOG_HAS_PASSED(
             WHOLE_STATES,
@@ -113,8 +113,17 @@ enum BrokenRule {
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.LogFollower",
-            "noteMarkPassed();",
-            "status.readUntilMs = Long.MAX_VALUE;"),
+            "sendHeartbeat(Math.min(lastCommitMs, markMs));",
+            "sendHeartbeat(clock.millis());"),
+    JUDGES_BY_BACKLOGS_ALONE(
+            TRUE_VERDICTS, "pipeline.verdict.Judge", "stage.times().get(writer.name())", "(SourceTime) null"),
+    IS_NEVER_STALE_BEHIND_PAUSE(
+            TRUE_VERDICTS,
+            "pipeline.verdict.Judge",
+            "showsState() || has(Verdict.STOPPED)",
+            "hasTime && !has(Verdict.LOADING) && !has(Verdict.STOPPED)"),
+    DATES_VIEW_BY_NEWEST_POSITION(
+            TRUE_VERDICTS, "connect.position.PositionTimes", "!read.isBehind(ends, topics)", "true"),
     LISTS_UNFILLED_TABLE(WHOLE_STATES, "connect.position.Announcer", "!isLoading && stored.states.isEmpty()", "false"),
     IGNORES_MIRROR_WITHOUT_TABLES(
             TRUE_VERDICTS,

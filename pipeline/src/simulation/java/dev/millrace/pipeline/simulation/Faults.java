@@ -7,7 +7,6 @@ import dev.millrace.pipeline.simulation.thread.SimulatedThread;
 import dev.millrace.simulation.Timeline;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Breaks the processes, the log and the databases, at once or at a {@link Moment}. Each fault ends by itself. */
@@ -66,15 +65,6 @@ final class Faults {
 
     private static final List<Kind> STORMS =
             List.of(Kind.KILL, Kind.KILL, Kind.FREEZE_THREAD, Kind.CUT_LOG, Kind.STOP_SOURCE, Kind.STOP_TARGET);
-
-    private static final Set<Kind> SILENCING = Set.of(
-            Kind.KILL,
-            Kind.KILL_AND_LOSE_DISK,
-            Kind.FREEZE_WORKER,
-            Kind.FREEZE_THREAD,
-            Kind.CUT_LOG,
-            Kind.DELAY_MARKERS,
-            Kind.LOCK_TARGET);
 
     private final World world;
     private final Timeline time;
@@ -140,12 +130,7 @@ final class Faults {
         world.events().count("fault: a slow part");
         world.events().delayWith(moment -> {
             if ((moment == Moment.BEFORE_LOG_COMMIT || moment == Moment.BEFORE_TARGET_COMMIT) && isThreadOf(part)) {
-                long pauseMs = world.drawMs(commitMsMax);
-                // A job's step may have many commits, so short pauses add up.
-                if (commitMsMax > SLOW_COMMIT_MS_MAX || world.layout().jobs().contains(part)) {
-                    world.excuses().onOpenStepUntil(time.nowMs() + pauseMs);
-                }
-                Scheduler.pause(pauseMs);
+                Scheduler.pause(world.drawMs(commitMsMax));
             }
         });
     }
@@ -218,10 +203,7 @@ final class Faults {
                 : machine + ", thread " + Thread.currentThread().getName();
         world.events().tell(words(kind) + when + " for " + durationMs + " ms (" + place + ")");
         world.events().count("fault: " + words(kind) + (when.isEmpty() ? "" : "," + when));
-        world.excuses().onWaitEnd(time.nowMs() + durationMs);
-        if (SILENCING.contains(kind)) {
-            world.excuses().onSilenceUntil(time.nowMs() + durationMs);
-        }
+
         endMs = Math.max(endMs, time.nowMs() + durationMs);
         switch (kind) {
             case KILL, KILL_AND_LOSE_DISK -> kill(machine, durationMs, kind == Kind.KILL_AND_LOSE_DISK);
@@ -233,10 +215,7 @@ final class Faults {
             case DELAY_MARKERS -> world.log().delayMarkers(durationMs);
             case STOP_SOURCE_AND_LOSE_ITS_LOG -> world.shop().goDownAndDiscardLog(durationMs);
             case STOP_SOURCE -> world.shop().server.goDown(durationMs);
-            case SLOW_SOURCE -> {
-                world.shop().slowDown(durationMs);
-                world.excuses().onSlowSource(time.nowMs(), time.nowMs() + durationMs);
-            }
+            case SLOW_SOURCE -> world.shop().slowDown(durationMs);
             case STOP_TARGET -> world.target().goDown(durationMs);
             case LOCK_TARGET -> world.target().lock(durationMs);
             case COMPACT_LOG -> world.log().compact();

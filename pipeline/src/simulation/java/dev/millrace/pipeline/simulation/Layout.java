@@ -34,7 +34,7 @@ public record Layout(
     public static final String SOURCE = "shop";
     public static final String SINK = "report";
     public static final long STALE_MS = 20_000;
-    public static final long COMPARISON_PAUSE_MS = 5_000;
+    private static final long COMPARISON_PAUSE_MS = 5_000;
 
     private static final int SMALL_BATCH_ROWS = 3;
     private static final long LOG_LAG_MS = 700;

@@ -94,7 +94,6 @@ final class Operations {
     private void setState(String part, TargetState state) throws InterruptedException {
         world.events().tell(part + " is set to " + state);
         operator.setState(part, state);
-        world.excuses().onWaitEnd(time.nowMs());
     }
 
     private void widen() throws SQLException, InterruptedException {

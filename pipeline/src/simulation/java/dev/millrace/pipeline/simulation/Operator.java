@@ -115,8 +115,6 @@ final class Operator {
         while (state.runs()) {
             Scheduler.pause(POLL_MS);
             state = services.operations().state(state.id());
-            // An operation stops and starts parts, so records wait for each of its steps.
-            world.excuses().onWaitEnd(world.time().nowMs());
         }
         if (state.report() == null) {
             throw state.failure();

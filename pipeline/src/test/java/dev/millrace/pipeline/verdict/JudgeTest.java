@@ -2,6 +2,7 @@ package dev.millrace.pipeline.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,9 @@ class JudgeTest {
     private final Map<String, Cause> causes = new HashMap<>();
     private final Map<String, Map<String, Cause>> ofTopics = new HashMap<>();
     private final Map<String, Long> times = new HashMap<>(Map.of("mirror", 90L, "job", 80L, "sink", 100L));
+    private final Map<String, Map<String, SourceTime>> positions = new HashMap<>();
+    private Set<String> compared = Set.of();
+    private long nowMs = 100;
     private long staleBeforeMs;
     private Map<String, Set<String>> checks = Map.of();
     private Set<String> inputsOfJob = Set.of("a");
@@ -32,6 +36,9 @@ class JudgeTest {
                 causes.get(name),
                 ofTopics.getOrDefault(name, Map.of()),
                 times.get(name),
+                positions.getOrDefault(name, Map.of()),
+                name.equals("mirror") ? compared : Set.of(),
+                name.equals("mirror") && compared.equals(outputs),
                 Map.of("view", 537L));
     }
 
@@ -42,7 +49,7 @@ class JudgeTest {
                 stage("sink", inputsOfSink, Set.of()));
         List<Stage> parts = new ArrayList<>(all);
         parts.removeIf(part -> own.length > 0 && !List.of(own).contains(part.name()));
-        return PipelineVerdict.of("shop", new Judge(all).tablesOf(parts, staleBeforeMs));
+        return PipelineVerdict.of("shop", new Judge(all, nowMs).tablesOf(parts, staleBeforeMs));
     }
 
     private List<String> tables(String... own) {
@@ -131,6 +138,66 @@ class JudgeTest {
         assertThat(tables()).startsWith("view stopped by job!");
         give("job", Verdict.LOADING, null);
         assertThat(tables()).startsWith("view loading by job");
+
+        give("sink", Verdict.STOPPED, null);
+        assertThat(tables()).startsWith("view stopped by sink!");
+    }
+
+    /** No part knows of a backlog. */
+    private void givePositions(SourceTime ofMirror, SourceTime ofJob, SourceTime ofWrittenView) {
+        nowMs = 60_000;
+        times.replaceAll((part, time) -> nowMs);
+        positions.put("mirror", Map.of("mirror", ofMirror));
+        positions.put("job", Map.of("job", ofJob));
+        positions.put("sink", Map.of("mirror", ofMirror, "job", ofWrittenView));
+    }
+
+    @Test
+    void a_table_has_the_time_of_its_written_position_whatever_the_parts_say_of_themselves() {
+        givePositions(new SourceTime(59_000), new SourceTime(59_000), new SourceTime(30_000));
+
+        assertThat(tables()).containsExactly("view behind by sink", "a current", "b current");
+        assertThat(judge().tables()).extracting(TableVerdict::asOf).containsExactly(30_000L, 59_000L, 59_000L);
+    }
+
+    @Test
+    void the_first_part_with_an_old_position_is_named() {
+        givePositions(new SourceTime(59_000), new SourceTime(30_000), new SourceTime(29_000));
+
+        assertThat(tables()).startsWith("view behind by job");
+    }
+
+    @Test
+    void a_table_is_loading_until_its_sink_has_written_a_position() {
+        givePositions(new SourceTime(59_000), new SourceTime(59_000), SourceTime.UNKNOWN);
+
+        assertThat(tables()).containsExactly("view loading by sink", "a current", "b current");
+        assertThat(judge().tables().get(0).asOf()).isNull();
+    }
+
+    @Test
+    void an_old_comparison_is_no_delay_but_an_old_log_beside_it_is() {
+        compared = Set.of("a");
+        var ofView = new SourceTime(59_000, Map.of("view", 1_000L));
+        givePositions(new SourceTime(59_000, Map.of("a", 1_000L)), ofView, ofView);
+        assertThat(tables()).containsExactly("a current", "b current", "view current");
+        assertThat(judge().tables()).extracting(TableVerdict::asOf).containsExactly(1_000L, 59_000L, 1_000L);
+
+        givePositions(new SourceTime(30_000), new SourceTime(30_000), new SourceTime(30_000));
+        assertThat(tables()).allMatch(line -> line.endsWith("behind by mirror"));
+
+        compared = Set.of("a", "b");
+        assertThat(tables()).containsExactly("a current", "b current", "view current");
+    }
+
+    @Test
+    void a_table_is_stale_behind_a_pause_also_while_another_part_waits_to_start() {
+        givePositions(new SourceTime(30_000), new SourceTime(30_000), new SourceTime(30_000));
+        staleBeforeMs = 40_000;
+        give("mirror", Verdict.STOPPED, null);
+        give("job", Verdict.LOADING, null);
+
+        assertThat(tables()).allMatch(line -> line.endsWith("stopped by mirror!"));
     }
 
     @Test

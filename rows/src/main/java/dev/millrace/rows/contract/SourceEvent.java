@@ -79,6 +79,12 @@ public sealed interface SourceEvent {
         public static final Outdated NONE = new Outdated(Set.of(), false);
     }
 
+    /**
+     * Tells that the events before it have all changes that the source had committed at a time. It comes between transactions, about once a
+     * second, and also while the source is idle. The tables' "as of" follows from it.
+     */
+    record Heartbeat(SourceTime time) implements SourceEvent {}
+
     /** Tells that the first load is complete, and that the log has been read to its end. */
     record CaughtUp() implements SourceEvent {}
 

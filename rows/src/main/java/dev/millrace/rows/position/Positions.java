@@ -1,5 +1,6 @@
 package dev.millrace.rows.position;
 
+import dev.millrace.rows.contract.SourceTime;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -83,6 +84,12 @@ public interface Positions {
      * other writers, or the position is so old that compaction may have replaced its records.
      */
     boolean holds(Position position);
+
+    /**
+     * Returns the source's time of the newest position that lies within these offsets, by the name of the mirror or job that writes their
+     * topics. It is {@linkplain SourceTime#UNKNOWN unknown} if no remembered position does. A writer whose positions have no times is left out.
+     */
+    Map<String, SourceTime> timesAt(Map<TopicPartition, Long> offsets);
 
     /**
      * Declares all topics for which this task's connector announces positions; none if it has no positions. Call it after earlier producers

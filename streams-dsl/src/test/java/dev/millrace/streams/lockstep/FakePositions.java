@@ -1,5 +1,6 @@
 package dev.millrace.streams.lockstep;
 
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.HashMap;
@@ -110,6 +111,11 @@ public class FakePositions implements Positions {
     public void claim(Set<String> topics) {
         claimed = topics;
         lookUpEnds();
+    }
+
+    @Override
+    public Map<String, SourceTime> timesAt(Map<TopicPartition, Long> offsets) {
+        return Map.of();
     }
 
     @Override

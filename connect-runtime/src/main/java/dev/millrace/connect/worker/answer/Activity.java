@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param job null for a source or sink, and before the start of a job's instance
  * @param mirror of a mirror's task, or of its connector while it has no task; else null
  * @param rows those of the target tables that a sink has counted, by topic
+ * @param sourceTimes the source's time of the positions that a sink has written, by the mirror or job that it reads
  */
 public record Activity(
         RunState state,
@@ -45,7 +47,10 @@ public record Activity(
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirrorFigures mirror,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> rows) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> rows,
+
+        @JsonProperty("source_times") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, SourceTime> sourceTimes) {
     public static final Activity NONE = ofProblems(List.of());
 
     private static final long RATE_AGE_MS_MAX = 10_000;
@@ -56,6 +61,7 @@ public record Activity(
         problems = Objects.requireNonNullElse(problems, List.of());
         waitsFor = Objects.requireNonNullElse(waitsFor, List.of());
         rows = Objects.requireNonNullElse(rows, Map.of());
+        sourceTimes = Objects.requireNonNullElse(sourceTimes, Map.of());
     }
 
     public static Activity ofProblems(List<Problem> problems) {
@@ -75,6 +81,7 @@ public record Activity(
                 null,
                 null,
                 null,
+                Map.of(),
                 Map.of());
     }
 
@@ -108,7 +115,8 @@ public record Activity(
                 caughtUpRevision,
                 job,
                 mirror,
-                rows);
+                rows,
+                sourceTimes);
     }
 
     /**

@@ -60,7 +60,8 @@ public record Messages(UnaryOperator<String> change, UnaryOperator<Problem> chan
                 activity.caughtUpRevision(),
                 activity.job(),
                 activity.mirror(),
-                activity.rows());
+                activity.rows(),
+                activity.sourceTimes());
     }
 
     private Activity.Failure of(Activity.Failure failure) {

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.position.Heartbeats;
 import dev.millrace.connect.position.PositionImage;
 import dev.millrace.connect.position.PositionRecord;
 import dev.millrace.connect.position.PositionRecord.Announcement;
 import dev.millrace.connect.position.PositionRecord.Claim;
 import dev.millrace.connect.position.PositionRecord.Posting;
+import dev.millrace.connect.position.PositionTimes;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -160,8 +163,7 @@ public final class PositionStore implements StorageLog.Reader {
                     ? Claim.class
                     : key.kind().startsWith(NOTE) ? Posting.class : Announcement.class;
             PositionRecord value = record.value() == null ? null : JSON.readValue(record.value(), type);
-            image.apply(key.connector(), value, record.offset(), record.timestamp());
-            onChange();
+            apply(key, value, record.offset(), record.timestamp());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -171,9 +173,26 @@ public final class PositionStore implements StorageLog.Reader {
     private synchronized void onWritten(Key key, @Nullable PositionRecord value, RecordMetadata written) {
         if (written.offset() == image.lastOffset() + 1) {
             appliedEarly.add(written.offset());
-            image.apply(key.connector(), value, written.offset(), written.timestamp());
+            apply(key, value, written.offset(), written.timestamp());
+        }
+    }
+
+    /** A heartbeat brings no position, so it wakes no reader. */
+    private void apply(Key key, @Nullable PositionRecord value, long offset, long timeMs) {
+        image.apply(key.connector(), value, offset, timeMs);
+        if (!Heartbeats.isOne(value)) {
             onChange();
         }
+    }
+
+    /** See {@link PositionTimes#ofWriter}. */
+    public synchronized @Nullable SourceTime timeOf(String writer) {
+        return new PositionTimes(image).ofWriter(writer);
+    }
+
+    /** See {@link PositionTimes#ofNewReader}. */
+    public synchronized Map<String, SourceTime> timesOfNewReader(Set<String> topics) {
+        return new PositionTimes(image).ofNewReader(topics);
     }
 
     private synchronized void onChange() {

@@ -3,11 +3,14 @@ package dev.millrace.connect.worker.storage;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.position.Announcer;
+import dev.millrace.connect.position.Heartbeats;
 import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.connect.position.PositionChoice;
 import dev.millrace.connect.position.PositionImage;
 import dev.millrace.connect.position.PositionRecord.Posting;
+import dev.millrace.connect.position.PositionTimes;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
 import java.util.Map;
@@ -116,6 +119,11 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     }
 
     @Override
+    public Map<String, SourceTime> timesAt(Map<TopicPartition, Long> offsets) {
+        return locked(() -> new PositionTimes(store.image).ofReader(offsets));
+    }
+
+    @Override
     public synchronized void claim(Set<String> topics) {
         announcer.retain(topics);
         claimAlso(topics);
@@ -149,6 +157,11 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
             Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled) {
         locked(() -> announcer.announce(written, isLoading, null, isFilled))
                 .ifPresent(record -> store.write(connector, record));
+    }
+
+    @Override
+    public void sendHeartbeat(SourceTime time) {
+        store.write(connector, Heartbeats.of(time));
     }
 
     @Override

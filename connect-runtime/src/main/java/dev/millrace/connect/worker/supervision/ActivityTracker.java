@@ -4,6 +4,7 @@ import dev.millrace.connect.health.Arrears;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.MirrorState;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.health.WrittenTimes;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.task.TaskCounters;
@@ -13,6 +14,7 @@ import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,7 @@ final class ActivityTracker {
     private final Map<String, Long> warnedAt = new HashMap<>();
     private @Nullable PluginThread watched;
     private Activity.Flow flow;
+    private final WrittenTimes written;
     private @Nullable Problem lastError;
     private @Nullable TaskCounters sampled;
     private long sampledAtMs;
@@ -69,6 +73,10 @@ final class ActivityTracker {
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
+        this.written = new WrittenTimes(
+                inherited.sourceTimes().isEmpty()
+                        ? published.latest(WorkId.of(id.connector())).sourceTimes()
+                        : inherited.sourceTimes());
         this.handledUntilMs = flow.behindSince();
         this.arrears = new Arrears(flow.behindSince());
         this.health = new HealthWatch(inherited.trouble(), this::shown);
@@ -83,7 +91,8 @@ final class ActivityTracker {
         }
     }
 
-    Activity of(Supervisor run, long nowMs) {
+    /** @param tasks returns the activities of a connector's present tasks */
+    Activity of(Supervisor run, Supplier<List<Activity>> tasks, long nowMs) {
         if (watched != null && !watched.equals(run.thread()) && run.restarts() > 0 && !failures.isEmpty()) {
             long beforeMs = failures.getLast().at() - LAST_WORDS_MS;
             run.thread().inheritWarnings(watched, warning -> warnedAt.getOrDefault(warning, nowMs) < beforeMs);
@@ -108,6 +117,7 @@ final class ActivityTracker {
         List<String> waitsFor = List.of();
         JobFigures job = null;
         Map<String, Long> rows = Map.of();
+        Map<String, SourceTime> sourceTimes;
         if (run.thread() instanceof TaskThread task) {
             AbstractJobTask instance = task.job();
             job = instance == null ? null : instance.figures();
@@ -116,12 +126,15 @@ final class ActivityTracker {
             TargetFigures target = task.counters().target();
             target.setFreshness(published.freshness(task.plan().name()));
             rows = target.rows();
+            sourceTimes = written.ofTask(task.counters().sourceTimes());
             task.counters().sampleIdleness(nowMs);
             if (task.counters().catchUp().hasCaughtUp()) {
                 caughtUpRevision = task.plan().tasksRevision();
             }
         } else {
-            noteStop(run.thread(), nowMs);
+            List<Activity> ofTasks = tasks.get();
+            noteStop(run.thread(), ofTasks, nowMs);
+            sourceTimes = written.ofConnector(ofTasks.stream().map(Activity::sourceTimes));
         }
         problems.addAll(findings);
         Optional.ofNullable(lastError).ifPresent(error -> problems.add(0, error));
@@ -148,7 +161,8 @@ final class ActivityTracker {
                         : new Activity.Job(
                                 job.phase(), job.missingTopics(), job.produced(), job.dropped(), job.standbys()),
                 figures,
-                rows);
+                rows,
+                sourceTimes);
     }
 
     private List<Problem> findings(String connector) {
@@ -215,12 +229,11 @@ final class ActivityTracker {
     }
 
     /** A stopped connector has no tasks, so it keeps the time up to which they have handled their input. */
-    private void noteStop(PluginThread connector, long nowMs) {
+    private void noteStop(PluginThread connector, List<Activity> tasks, long nowMs) {
         boolean isStopped = connector.state() == RunState.STOPPED;
-        if (!isStopped && !connector.plan().tasks().isEmpty()) {
-            handledUntilMs = connector.plan().tasks().stream()
-                    .flatMap(task -> Stream.ofNullable(
-                            published.latest(WorkId.of(task)).flow().behindSince()))
+        if (!isStopped && !tasks.isEmpty()) {
+            handledUntilMs = tasks.stream()
+                    .flatMap(task -> Stream.ofNullable(task.flow().behindSince()))
                     .reduce(nowMs, Math::min);
         } else if (handledUntilMs == null) {
             handledUntilMs = nowMs;

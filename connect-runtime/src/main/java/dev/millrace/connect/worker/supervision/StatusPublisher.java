@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.RunState;
@@ -150,7 +151,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         RunState state = run.thread().state();
         var status = new StatusStore.Status(
                 state, workerId, trace(run.thread().failure()), run.thread().version());
-        Activity activity = last.tracker.of(run, nowMs);
+        Activity activity = last.tracker.of(run, () -> tasksOf(id.connector()), nowMs);
         storage.activities().onOwn(id, activity);
         keepRepairs(id, activity, last);
         // During an outage of the brokers, only changes of state are queued.
@@ -173,6 +174,15 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
                     last.write, storage.statuses().put(storage.log(), id, status, group.generation()));
             last.status = status;
         }
+    }
+
+    private List<Activity> tasksOf(String connector) {
+        ConnectorPlan plan = storage.plan().image().connector(connector);
+        return plan == null
+                ? List.of()
+                : plan.tasks().stream()
+                        .map(task -> storage.activities().latest(WorkId.of(task)))
+                        .toList();
     }
 
     /** A warning ends with its task, while the harm to the target stays. Each is stored once, so that a verification can end it. */

@@ -30,6 +30,7 @@ class ActivityTest {
             null,
             null,
             null,
+            Map.of(),
             Map.of());
 
     @Test

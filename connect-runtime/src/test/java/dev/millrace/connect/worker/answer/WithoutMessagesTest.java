@@ -70,6 +70,7 @@ class WithoutMessagesTest {
                 null,
                 null,
                 null,
+                Map.of(),
                 Map.of());
         var part = new StatusDetails.Part(0, RunState.FAILED, "w:1", null, activity);
 

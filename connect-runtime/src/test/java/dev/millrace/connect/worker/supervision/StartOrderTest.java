@@ -61,6 +61,7 @@ class StartOrderTest {
                         revision,
                         null,
                         null,
+                        Map.of(),
                         Map.of()));
     }
 

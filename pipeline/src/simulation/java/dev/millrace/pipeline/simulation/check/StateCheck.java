@@ -33,6 +33,8 @@ public final class StateCheck {
     /** The rows of the tables that have had any. A table may be missing or empty before its load. */
     private final Map<String, String> shown = new TreeMap<>();
 
+    private final Map<String, Long> loadedMs = new HashMap<>();
+
     /** The earliest state that each table may show. */
     private final Map<String, Integer> floors = new HashMap<>();
 
@@ -75,6 +77,7 @@ public final class StateCheck {
             found.forEach(row -> row.remove(MADE_UP_KEY));
             String rows = SourceHistory.textOf(found.stream());
             if (shown.containsKey(table) || !rows.isEmpty()) {
+                loadedMs.putIfAbsent(table, Scheduler.time().nowMs());
                 hasChanged |= !rows.equals(shown.put(table, rows));
             }
         }
@@ -144,6 +147,11 @@ public final class StateCheck {
     /** Sets the receiver of each table's name and time in the target's own table of freshness. */
     void onFreshness(BiConsumer<String, Long> receiver) {
         onFreshness = receiver;
+    }
+
+    /** Returns the time at which a table got its first rows; {@link Long#MAX_VALUE} before that. */
+    long loadedSinceMs(String table) {
+        return loadedMs.getOrDefault(table, Long.MAX_VALUE);
     }
 
     Set<String> tables() {

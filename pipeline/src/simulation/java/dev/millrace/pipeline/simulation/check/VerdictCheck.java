@@ -3,7 +3,6 @@ package dev.millrace.pipeline.simulation.check;
 import dev.millrace.pipeline.simulation.Layout;
 import dev.millrace.pipeline.simulation.events.Events;
 import dev.millrace.pipeline.simulation.result.Invariant;
-import dev.millrace.pipeline.simulation.result.KnownFault;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
 import dev.millrace.pipeline.verdict.TableVerdict;
 import dev.millrace.pipeline.verdict.Verdict;
@@ -50,8 +49,8 @@ public final class VerdictCheck {
     }
 
     private void checkTable(String worker, String table, TableVerdict verdict) {
-        long ageMs = Scheduler.time().nowMs() - trueUntilMs(table);
-        if (verdict.verdict() == Verdict.CURRENT && ageMs > BEHIND_MS + TOLERANCE_MS && !excuses.mayHideDelay()) {
+        long ageMs = Scheduler.time().nowMs() - states.trueUntilMs(table);
+        if (verdict.verdict() == Verdict.CURRENT && ageMs > BEHIND_MS + TOLERANCE_MS && !excuses.isCompared(table)) {
             fail(worker + " calls " + table + " current, though it has been wrong for " + ageMs + " ms");
         }
         if (verdict.asOf() != null) {
@@ -60,31 +59,26 @@ public final class VerdictCheck {
         if (ageMs > Layout.STALE_MS + TOLERANCE_MS
                 && !verdict.trouble()
                 && verdict.verdict() != Verdict.LOADING
-                && !isBehindHaltedMirror(verdict)) {
+                && !isHaltedInFirstLoad(table, verdict)) {
             fail(worker + " sees no trouble with " + describe(verdict) + ", though it has been wrong for " + ageMs
                     + " ms");
         }
     }
 
-    private boolean isBehindHaltedMirror(TableVerdict verdict) {
-        return excuses.excuses(KnownFault.HALTED_MIRROR_IS_NEVER_STALE)
-                && verdict.verdict() == Verdict.STOPPED
-                && verdict.asOf() == null;
+    /** A table without a state has no age. It counts as stale only by the time since its load has halted. */
+    private boolean isHaltedInFirstLoad(String table, TableVerdict verdict) {
+        return verdict.verdict() == Verdict.STOPPED
+                && verdict.asOf() == null
+                && states.loadedSinceMs(table) > Scheduler.time().nowMs() - TOLERANCE_MS;
     }
 
     private void checkAsOf(String teller, String table, long asOfMs) {
         if (states.tables().contains(table)
                 && states.isChecked(table)
-                && asOfMs - trueUntilMs(table)
-                        > TOLERANCE_MS + excuses.jumpMs(table, Scheduler.time().nowMs())) {
-            fail(teller + " dates " + table + " " + (asOfMs - trueUntilMs(table))
+                && asOfMs - states.trueUntilMs(table) > TOLERANCE_MS) {
+            fail(teller + " dates " + table + " " + (asOfMs - states.trueUntilMs(table))
                     + " ms later than the state that it shows");
         }
-    }
-
-    private long trueUntilMs(String table) {
-        return Math.max(
-                states.trueUntilMs(table), excuses.blindUntilMs(Scheduler.time().nowMs()));
     }
 
     private static void fail(String finding) {

@@ -38,6 +38,7 @@ class HealthTest {
                 null,
                 null,
                 null,
+                Map.of(),
                 Map.of());
         return new StatusDetails.Part(0, state, "worker", null, activity);
     }

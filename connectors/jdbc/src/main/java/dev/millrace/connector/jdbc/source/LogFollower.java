@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
@@ -41,6 +42,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private static final long CHECK_MS = 2_000;
     private static final int CHECK_PAUSE_PER_WORK = 20;
     private static final long CHECK_PAUSE_MS_MAX = 15_000;
+    /** The end of the log is looked up so often. A table's "as of" moves on when the log has been read up to there. */
+    private static final long HEARTBEAT_MS = 1_000;
+
     private static final long READING_STEP_MS = 20;
     private static final long IDLE_WAIT_MS = 500;
 
@@ -91,6 +95,12 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private long confirmAtMs;
     private long readingStepAtMs;
     private long serverAheadMs;
+    private long lastCommitMs;
+
+    /** The source's time in the last heartbeat, and the time at which that was sent. */
+    private long heartbeatMs;
+
+    private long heartbeatAtMs;
 
     /** The end of the log at an earlier time. */
     private BooleanSupplier mark = () -> false;
@@ -271,7 +281,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             wholeAtMs = backlogMark.getAsBoolean() ? wholeAtMs : nowMs;
             isWhole = isWhole || (groupMark.getAsBoolean() && endsGroup(commit, nowMs));
             if (commit.timeMs() != 0) {
-                status.readUntilMs = commit.timeMs() - serverAheadMs;
+                lastCommitMs = commit.timeMs() - serverAheadMs;
+                status.readUntilMs = lastCommitMs;
             }
         } else if (event instanceof LogEvent.Change change) {
             MirroredTable table =
@@ -390,9 +401,16 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     }
 
     private void noteProgress() throws SQLException {
-        if (readings.holdsLog() || !mark.getAsBoolean()) {
+        if (readings.holdsLog()) {
             return;
         }
+        if (!mark.getAsBoolean()) {
+            if (clock.millis() - heartbeatAtMs >= HEARTBEAT_MS) {
+                sendHeartbeat(Math.min(lastCommitMs, markMs)); // The server's clock may have been set forward.
+            }
+            return;
+        }
+        sendHeartbeat(markMs);
         if (!isLoaded && tables.all().stream().noneMatch(this::isAwaited)) {
             isLoaded = true;
             setMark();
@@ -409,10 +427,22 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
     }
 
+    private void sendHeartbeat(long readUntilMs) throws SQLException {
+        if (readUntilMs <= heartbeatMs || !isWhole || !config.workerCompares) {
+            return;
+        }
+        if (!batches.isEmpty() || owesCommit) {
+            flush();
+        }
+        offer(List.of(new SourceEvent.Heartbeat(new SourceTime(readUntilMs, readings.timesOfUnequalTables()))));
+        heartbeatMs = readUntilMs;
+        heartbeatAtMs = clock.millis();
+    }
+
     /** A mark that took long to reach tells nothing of the transactions since, so the next one follows at once. */
     private void noteMarkPassed() throws SQLException {
         status.readUntilMs = Math.max(status.readUntilMs, markMs);
-        if (clock.millis() - CHECK_MS > status.readUntilMs) {
+        if (clock.millis() - markMs >= HEARTBEAT_MS) {
             setMark();
         } else {
             status.readUntilMs = Long.MAX_VALUE;
@@ -431,9 +461,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         long startMs = clock.millis();
         refresh();
         status.show(tables.all(), readings);
-        if (mark.getAsBoolean() && !readings.holdsLog()) {
-            setMark();
-        }
         long nowMs = clock.millis();
         checkAtMs = nowMs + Math.min(CHECK_PAUSE_MS_MAX, Math.max(CHECK_MS, CHECK_PAUSE_PER_WORK * (nowMs - startMs)));
     }
@@ -523,12 +550,16 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         return batch;
     }
 
-    /** The server ends a silent connection. */
     private void send(List<SourceEvent> batch) throws SQLException {
+        offer(batch);
+        sentAtMs = clock.millis();
+    }
+
+    /** The server ends a silent connection. */
+    private void offer(List<SourceEvent> batch) throws SQLException {
         while (!outlet.queue().offer(batch, CHECK_MS)) {
             confirmIfDue(clock.millis());
         }
-        sentAtMs = clock.millis();
     }
 
     private void confirmIfDue(long nowMs) throws SQLException {

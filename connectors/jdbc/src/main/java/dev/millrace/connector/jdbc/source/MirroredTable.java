@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.SourceTime;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -93,6 +94,9 @@ final class MirroredTable {
     boolean isNew;
 
     boolean hasBeenRead;
+
+    /** The start of this task's last complete reading. */
+    long readAtMs = SourceTime.UNKNOWN_MS;
 
     /** The database's estimate before a first load; 0 or less without one. */
     long estimatedRows;

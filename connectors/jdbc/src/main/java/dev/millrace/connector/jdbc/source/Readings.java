@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -135,6 +136,13 @@ final class Readings {
             sinceMs = Math.min(sinceMs, table.behindSinceMs);
         }
         return sinceMs;
+    }
+
+    /** Returns the start of the last complete reading of each table whose changes only a reading finds, by topic. */
+    Map<String, Long> timesOfUnequalTables() {
+        return tables.all().stream()
+                .filter(table -> table.state != State.EQUAL)
+                .collect(Collectors.toMap(MirroredTable::topic, table -> table.readAtMs, Math::min));
     }
 
     void step(long timeMs) throws SQLException {
@@ -317,6 +325,7 @@ final class Readings {
     private @Nullable Phase end() {
         for (MirroredTable table : read) {
             table.hasBeenRead = true;
+            table.readAtMs = startMs;
             table.failures = 0;
             if (table.isLogged()) {
                 // Untold changes may come all the time, so a table rests as long as it was read.

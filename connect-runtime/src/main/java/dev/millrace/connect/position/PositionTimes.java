@@ -1,0 +1,112 @@
+package dev.millrace.connect.position;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.position.PositionRecord.Claim;
+import dev.millrace.connect.position.PositionRecord.Lineage;
+import dev.millrace.connect.position.WriterHistory.State;
+import dev.millrace.rows.contract.SourceTime;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the source's time of a position. A mirror's position has the time of the last heartbeat before the next position. A job's has the
+ * time of the mirrors' positions that it follows from. One thread at a time.
+ */
+public final class PositionTimes {
+    private final PositionImage image;
+
+    public PositionTimes(PositionImage image) {
+        this.image = image;
+    }
+
+    /** Returns the time of a mirror's or job's last position; null if it has none, or does not follow from a mirror with heartbeats. */
+    public @Nullable SourceTime ofWriter(String connector) {
+        WriterHistory writer = image.writer(connector);
+        State last = writer.at(Long.MAX_VALUE);
+        Claim claim = writer.claim;
+        return last == null || claim == null || !image.isDeployed(writer) ? null : timeOf(last, claim.topics());
+    }
+
+    /** See {@link dev.millrace.rows.position.Positions#timesAt}. Other tasks of the sink may have other partitions of the same topics. */
+    public Map<String, SourceTime> ofReader(Map<TopicPartition, Long> offsets) {
+        Map<String, List<TopicPartition>> partitions =
+                offsets.keySet().stream().collect(Collectors.groupingBy(TopicPartition::topic));
+        return ofReader(partitions.keySet(), (topic, ends) -> requireNonNull(partitions.get(topic)).stream()
+                .allMatch(partition -> ends.of(partition) <= requireNonNull(offsets.get(partition))));
+    }
+
+    /** Returns the times of a reader that has yet to read anything. They are known only as long as its topics were empty. */
+    public Map<String, SourceTime> ofNewReader(Set<String> topics) {
+        return ofReader(topics, (topic, ends) -> ends.of(topic).isEmpty());
+    }
+
+    private Map<String, SourceTime> ofReader(Set<String> read, BiPredicate<String, TopicEnds> isReached) {
+        Map<String, SourceTime> times = new HashMap<>();
+        byWriter(read).forEach((writer, topics) -> {
+            State last = writer.at(Long.MAX_VALUE);
+            if (last == null) {
+                times.put(writer.name, SourceTime.UNKNOWN);
+            } else if (timeOf(last, Set.of()) != null) {
+                State shown = writer.lastWithin(ends -> topics.stream().allMatch(topic -> isReached.test(topic, ends)));
+                // A topic that its writer never fills, as behind a filter, lacks nothing.
+                List<String> filled = topics.stream().filter(last.ends()::has).toList();
+                SourceTime time = shown == null ? null : timeOf(shown, filled);
+                times.put(writer.name, time == null ? SourceTime.UNKNOWN : time);
+            }
+        });
+        return times;
+    }
+
+    private Map<WriterHistory, Set<String>> byWriter(Set<String> topics) {
+        Map<WriterHistory, Set<String>> found = new HashMap<>();
+        for (String topic : topics) {
+            WriterHistory writer = image.writerOf(topic);
+            if (writer != null) {
+                found.computeIfAbsent(writer, absent -> new HashSet<>()).add(topic);
+            }
+        }
+        return found;
+    }
+
+    /** Returns a state's time for some of its writer's topics. Those that the state does not list yet have none. */
+    private @Nullable SourceTime timeOf(State state, Collection<String> topics) {
+        Lineage input = state.input();
+        SourceTime time = input == null ? state.sourceTime() : timeOfResult(input, topics);
+        return time == null
+                ? null
+                : time.without(topics.stream().filter(topic -> !state.ends().has(topic)));
+    }
+
+    /** Each result of a job is as old as the oldest topic that the job reads. */
+    private @Nullable SourceTime timeOfResult(Lineage input, Collection<String> results) {
+        var read = new TopicEnds(input.sources(), Map.of());
+        return byWriter(input.sources().keySet()).entrySet().stream()
+                .filter(mirror -> mirror.getKey().sourceTime != null)
+                .map(mirror -> timeOfInput(mirror.getKey(), mirror.getValue(), read, results))
+                .reduce(SourceTime::min)
+                .orElse(null);
+    }
+
+    private static SourceTime timeOfInput(
+            WriterHistory mirror, Set<String> topics, TopicEnds read, Collection<String> results) {
+        State state = mirror.lastWithin(ends -> !read.isBehind(ends, topics));
+        SourceTime time = state == null ? null : state.sourceTime();
+        if (time == null) {
+            return SourceTime.UNKNOWN;
+        }
+        long oldestMs = topics.stream().mapToLong(time::of).min().orElseThrow();
+        return oldestMs == time.ms()
+                ? new SourceTime(oldestMs)
+                : new SourceTime(
+                        time.ms(), results.stream().collect(Collectors.toMap(topic -> topic, topic -> oldestMs)));
+    }
+}
