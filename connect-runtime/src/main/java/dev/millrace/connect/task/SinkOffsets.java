@@ -204,6 +204,12 @@ final class SinkOffsets {
         return held >= 0 ? held : SinkInput.position(consumer, partition, otherwise);
     }
 
+    /** Like {@link #position}, but behind a last record that the connector only reads again. */
+    long deliveredUntil(TopicPartition partition, long otherwise) {
+        long position = position(partition, otherwise);
+        return rereadsLastRecord(partition, position) ? committed(partition) : position;
+    }
+
     Map<TopicPartition, OffsetAndMetadata> delivered(Collection<TopicPartition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> some = new HashMap<>(delivered);
         some.keySet().retainAll(partitions);

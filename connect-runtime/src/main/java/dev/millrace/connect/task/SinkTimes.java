@@ -48,6 +48,6 @@ final class SinkTimes {
             return NOTHING;
         }
         Long startOfStep = input.steps.starts().get(partition);
-        return startOfStep != null ? startOfStep : input.offsets.position(partition, NOTHING);
+        return startOfStep != null ? startOfStep : input.offsets.deliveredUntil(partition, NOTHING);
     }
 }

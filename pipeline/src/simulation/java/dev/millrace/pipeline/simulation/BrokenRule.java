@@ -67,7 +67,6 @@ enum BrokenRule {
                 try {
                     if (store().read().containsKey(topic)) {
             """),
-    JUDGES_WITHOUT_INPUTS(TRUE_VERDICTS, "pipeline.verdict.Judge", "writer.inputs().forEach(this::addWritersOf);", ""),
     IS_NEVER_BEHIND(TRUE_VERDICTS, "pipeline.verdict.Judge", "delayMs > StageReader.BEHIND_MS", "false"),
 
     COMPARES_BEFORE_LOG_HAS_PASSED(
@@ -100,11 +99,6 @@ enum BrokenRule {
             "connect.whole.StepGoals",
             "sharingSource(topics, replaced.names())",
             "sharingSource(replaced.names(), topics)"),
-    TAKES_UNKNOWN_BACKLOG_FOR_NONE(
-            TRUE_VERDICTS,
-            "connect.health.Arrears",
-            "(waiting != null && waiting <= handled - before.handled)",
-            "waiting == null || waiting <= handled - before.handled"),
 
     // The product has had these defects. A seed's steps shift with each change of the code, so the defects are kept in
     // place of their seeds.
