@@ -69,12 +69,20 @@ groups:
           description: 'It retries, is stalled or keeps failing. "millrace describe {{ $labels.connector }}" shows the cause.'
 
       - alert: MillraceTableInTrouble
-        expr: max by (job, pipeline, table, verdict, cause, code) (millrace_table_trouble{job=~"millrace.*", code!="LOW_DISK"}) > 0
+        expr: max by (job, pipeline, table, verdict, cause, code) (millrace_table_trouble{job=~"millrace.*", code!~"LOW_DISK|SUSPENDED"}) > 0
         for: 15s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.table }} is {{ $labels.verdict }}, because of {{ $labels.cause }} ({{ $labels.code }})"
           description: '"millrace get {{ $labels.cause }}" shows the cause.'
+
+      - alert: MillraceOperationUnfinished
+        expr: max by (job, pipeline, cause) (millrace_table_trouble{job=~"millrace.*", code="SUSPENDED"}) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "An operation has kept {{ $labels.cause }} stopped for 15 minutes"
+          description: '"millrace describe {{ $labels.cause }}" names its command. Repeat that if it was interrupted.'
 
       - alert: MillraceTaskFailed
         expr: sum by (job, connector) (kafka_connect_worker_connector_failed_task_count{job=~"millrace.*"}) > 0

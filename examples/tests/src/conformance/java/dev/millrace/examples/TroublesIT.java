@@ -172,6 +172,16 @@ class TroublesIT {
                     p -> p.millrace("resume @-sales", 0),
                     new Sign("@_sales", "stopped", "@-sales", "STALE", "is stopped, so the rows are older", true)),
             new Trouble(
+                    "resting",
+                    NONE,
+                    "stale: 20s",
+                    p -> {
+                        p.millrace("pause @-@_shop", 0);
+                        p.sell();
+                    },
+                    p -> p.millrace("resume @-@_shop", 0),
+                    new Sign("@_sales", "stopped", "@-@_shop", "STALE", "is paused, so the rows are older", false)),
+            new Trouble(
                     "forgotten",
                     NONE,
                     "stale: 20s",

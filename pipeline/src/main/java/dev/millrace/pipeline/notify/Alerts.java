@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.notify;
 
 import dev.millrace.pipeline.notify.Event.Kind;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,6 +99,7 @@ final class Alerts {
         Impact present = course.sight.impact();
         Impact told = last.impact();
         return present != null
+                && present.code() != Code.SUSPENDED // An operation stops its tables on purpose.
                 && told != null
                 && (present.verdict().compareTo(told.verdict()) < 0
                         || course.spoiledAgainMs > last.atMs()

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,24 +52,37 @@ record StageReader(
             Set.of(Code.DEAD_LETTERS, Code.NEEDS_REPAIR, Code.LOST_RECORDS, Code.FAILED_CHECK);
 
     /**
+     * @param views as in {@link Stage}
      * @param lost the topics whose tables it finds no more
+     * @param gone all topics whose tables are gone from their sources
      * @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs
      */
-    Stage read(Set<String> inputs, Set<String> outputs, Set<String> lost, @Nullable List<Problem> atEnd) {
+    Stage read(
+            Set<String> inputs,
+            Set<String> outputs,
+            Map<String, List<String>> views,
+            Set<String> lost,
+            Set<String> gone,
+            @Nullable List<Problem> atEnd) {
         Map<String, Cause> causes = new HashMap<>();
         if (atEnd == null) {
             Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
                     .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
         }
         Map<String, Set<String>> tables = tables(inputs);
-        Cause ofAll = atEnd == null ? state() : null;
+
+        Cause ofAll = atEnd == null ? state(inputs) : null;
         for (Problem found : atEnd == null ? findings() : atEnd) {
             Cause cause = causeOf(found);
-            Term table = found.subject();
-            // Any result of a job may follow from any of its inputs.
-            if (table != null && (tables.containsKey(table.name()) || outputs.contains(table.name()))) {
-                causes.put(table.name(), cause);
-            } else if (ofAll == null || Cause.WORST_FIRST.compare(cause, ofAll) < 0) {
+            String subject = found.subject() == null ? "" : found.subject().name();
+            // The job of the checks has one view for all of them.
+            List<String> readers = tables.isEmpty() ? viewsThatRead(subject, views) : List.of();
+            boolean isOfFormerTable = details.type() == ConnectorType.SINK && gone.contains(subject);
+            if (tables.containsKey(subject) || outputs.contains(subject)) {
+                causes.put(subject, cause);
+            } else if (!readers.isEmpty()) {
+                readers.forEach(view -> causes.put(view, cause));
+            } else if (!isOfFormerTable && (ofAll == null || Cause.WORST_FIRST.compare(cause, ofAll) < 0)) {
                 ofAll = cause;
             }
         }
@@ -85,6 +99,7 @@ record StageReader(
                 tables,
                 inputs,
                 outputs,
+                views,
                 ofAll,
                 causes,
                 atEnd == null ? asOf() : null,
@@ -92,6 +107,13 @@ record StageReader(
                 topicsIn(Phase.COMPARED).collect(Collectors.toSet()),
                 onlyCompares(),
                 rows);
+    }
+
+    private static List<String> viewsThatRead(String topic, Map<String, List<String>> views) {
+        return views.entrySet().stream()
+                .filter(view -> view.getValue().contains(topic))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Stream<String> topicsIn(Phase phase) {
@@ -146,11 +168,13 @@ record StageReader(
                 found.subject() == null ? "has results that can't be read" : "has found rows");
     }
 
-    private @Nullable Cause state() {
+    private @Nullable Cause state(Set<String> inputs) {
         Trouble trouble = details.trouble();
         if (trouble != null) {
-
-            return cause(Verdict.STOPPED, trouble.problem().code(), words(trouble));
+            String place = tableOf(trouble.problem(), inputs)
+                    .map(table -> ", at table " + table)
+                    .orElse("");
+            return cause(Verdict.STOPPED, trouble.problem().code(), words(trouble) + place);
         }
         if (details.parts().anyMatch(part -> part.state() == RunState.FAILED)) {
             return cause(Verdict.STOPPED, Code.OTHER, "has failed");
@@ -168,6 +192,15 @@ record StageReader(
         boolean compares = position == null ? topicsIn(Phase.COMPARED).findAny().isPresent() : onlyCompares();
         Long asOf = asOf();
         return asOf == null || compares || nowMs - asOf <= BEHIND_MS ? null : Cause.behind(plan.name(), nowMs - asOf);
+    }
+
+    /** Returns the table that a sink's problem names. All other tables wait for that one. */
+    private Optional<String> tableOf(Problem problem, Set<String> inputs) {
+        return problem.text().terms().stream()
+                .filter(term -> term.kind() == Term.Kind.TABLE && details.type() == ConnectorType.SINK)
+                .map(Term::name)
+                .filter(inputs::contains)
+                .findFirst();
     }
 
     private String words(Trouble trouble) {

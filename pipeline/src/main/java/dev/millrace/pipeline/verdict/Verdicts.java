@@ -13,6 +13,7 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.Outline;
+import dev.millrace.pipeline.sql.ViewInputs;
 import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Problem;
@@ -171,7 +172,7 @@ public final class Verdicts {
                         ofNewSink,
                         isLoading,
                         nowMs)
-                .read(inputs, outputs, wanted(lostBy(part)), atEnd.get(name));
+                .read(inputs, outputs, ViewInputs.of(plan.config()), wanted(lostBy(part)), lost, atEnd.get(name));
     }
 
     /** Returns those of the topics that a sink names. A job fails by itself for a lost input. */

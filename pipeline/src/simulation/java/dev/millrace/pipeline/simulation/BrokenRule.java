@@ -67,7 +67,7 @@ enum BrokenRule {
                 try {
                     if (store().read().containsKey(topic)) {
             """),
-    IS_NEVER_BEHIND(TRUE_VERDICTS, "pipeline.verdict.Judge", "delayMs > StageReader.BEHIND_MS", "false"),
+    IS_NEVER_BEHIND(TRUE_VERDICTS, "pipeline.verdict.Upstream", "delayMs > StageReader.BEHIND_MS", "false"),
 
     COMPARES_BEFORE_LOG_HAS_PASSED(
             WHOLE_STATES,
@@ -110,12 +110,9 @@ enum BrokenRule {
             "sendHeartbeat(Math.min(lastCommitMs, markMs));",
             "sendHeartbeat(clock.millis());"),
     JUDGES_BY_BACKLOGS_ALONE(
-            TRUE_VERDICTS, "pipeline.verdict.Judge", "stage.times().get(writer.name())", "(SourceTime) null"),
+            TRUE_VERDICTS, "pipeline.verdict.Upstream", "stage.times().get(writer.name())", "(SourceTime) null"),
     IS_NEVER_STALE_BEHIND_PAUSE(
-            TRUE_VERDICTS,
-            "pipeline.verdict.Judge",
-            "showsState() || has(Verdict.STOPPED)",
-            "hasTime && !has(Verdict.LOADING) && !has(Verdict.STOPPED)"),
+            TRUE_VERDICTS, "pipeline.verdict.Upstream", "(isLoaded || isStopped)", "!isLoading && !isStopped"),
     DATES_VIEW_BY_NEWEST_POSITION(
             TRUE_VERDICTS, "connect.position.PositionTimes", "!read.isBehind(ends, topics)", "true"),
     LISTS_UNFILLED_TABLE(WHOLE_STATES, "connect.position.Announcer", "!isLoading && stored.states.isEmpty()", "false"),

@@ -143,6 +143,19 @@ class AlertsTest {
     }
 
     @Test
+    void the_recomputation_that_mends_a_table_is_no_further_trouble() {
+        var letters = new Impact(Verdict.INCOMPLETE, Code.DEAD_LETTERS, List.of("a"), 1);
+        alerts.onLook(Map.of("job", new Sight(State.WORKING, 0).with(letters)), 0);
+        Outbox posted = alerts.decide(Outbox.EMPTY, 0);
+        var suspension = new Impact(Verdict.STOPPED, Code.SUSPENDED, List.of("a", "b"), 2);
+
+        alerts.onLook(Map.of("job", new Sight(State.ABSENT, 0).with(suspension)), Alerts.SETTLE_MS);
+
+        assertThat(alerts.decide(posted, Alerts.SETTLE_MS).last().get("job").impact())
+                .isEqualTo(letters);
+    }
+
+    @Test
     void a_worse_verdict_on_the_same_table_is_told() {
         Outbox posted = Outbox.EMPTY;
         long nowMs = 0;

@@ -18,6 +18,7 @@ class JudgeTest {
     private final Map<String, Map<String, Cause>> ofTopics = new HashMap<>();
     private final Map<String, Long> times = new HashMap<>(Map.of("mirror", 90L, "job", 80L, "sink", 100L));
     private final Map<String, Map<String, SourceTime>> positions = new HashMap<>();
+    private Map<String, List<String>> views = Map.of();
     private Set<String> compared = Set.of();
     private long nowMs = 100;
     private long staleBeforeMs;
@@ -33,6 +34,7 @@ class JudgeTest {
                         : name.equals("job") ? checks : Map.of(),
                 inputs,
                 outputs,
+                name.equals("job") ? views : Map.of(),
                 causes.get(name),
                 ofTopics.getOrDefault(name, Map.of()),
                 times.get(name),
@@ -91,6 +93,17 @@ class JudgeTest {
 
         ofTopics.put("mirror", Map.of("b", letters));
         assertThat(tables("sink")).containsExactly("b incomplete by mirror!", "a current", "view current");
+    }
+
+    @Test
+    void a_view_waits_for_all_inputs_of_its_job_but_only_its_own_can_spoil_it() {
+        inputsOfJob = Set.of("a", "b");
+        views = Map.of("view", List.of("a"));
+        ofTopics.put("mirror", Map.of("b", new Cause(Verdict.INCOMPLETE, "mirror", Code.DEAD_LETTERS, "")));
+        assertThat(tables()).contains("view current");
+
+        ofTopics.put("mirror", Map.of("b", new Cause(Verdict.LOADING, "mirror", null, "")));
+        assertThat(tables()).contains("view loading by mirror");
     }
 
     @Test

@@ -1,0 +1,36 @@
+package dev.millrace.pipeline.sql;
+
+import dev.millrace.sql.plan.PlanJson;
+import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Table;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** Finds the topics that each view of a deployed query reads. Thread-safe. */
+public final class ViewInputs {
+    /** Each verdict asks for them, and a plan may be large. An entry ends with its config. */
+    private static final Map<Map<String, String>, Map<String, List<String>>> KNOWN =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    private ViewInputs() {}
+
+    /** Returns the inputs by the view's topic, in the order of the views; nothing for any other connector. */
+    public static Map<String, List<String>> of(Map<String, String> config) {
+        return config.containsKey(SqlJob.PLAN_SETTING) ? KNOWN.computeIfAbsent(config, ViewInputs::read) : Map.of();
+    }
+
+    private static Map<String, List<String>> read(Map<String, String> config) {
+        Map<String, List<String>> inputs = new LinkedHashMap<>();
+        StoredQuery.in(config).ifPresent(query -> {
+            for (QueryPlan.View view : PlanJson.read(query.json()).views()) {
+                List<Table> read = new QueryPlan(List.of(view), null, 1).tables();
+                inputs.put(
+                        view.result().topic(), read.stream().map(Table::topic).toList());
+            }
+        });
+        return Collections.unmodifiableMap(inputs);
+    }
+}

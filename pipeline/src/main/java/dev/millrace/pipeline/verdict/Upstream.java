@@ -1,0 +1,161 @@
+package dev.millrace.pipeline.verdict;
+
+import dev.millrace.rows.contract.SourceTime;
+import dev.millrace.rows.contract.problem.Code;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Gathers the causes and times of the parts on the ways to one table or check, and gives its verdict. */
+final class Upstream {
+    private final Map<String, List<Stage>> writers;
+    private final long nowMs;
+    private final Stage last;
+    private final String table;
+
+    /** The topics whose rows reach the table. The other inputs of its jobs can delay it, but not spoil it. */
+    private final Set<String> lineage = new HashSet<>();
+
+    private final Set<String> topics = new HashSet<>();
+    private final Set<String> parts = new HashSet<>();
+    private final List<Cause> causes = new ArrayList<>();
+    private boolean hasTime = true;
+    private boolean hasWrittenPosition;
+    private boolean hasComparison;
+    private boolean hasSourceWithoutLog;
+    private long asOf = Long.MAX_VALUE;
+    private String slowest = "";
+
+    /**
+     * @param writers the parts of all pipelines, by the topics that they write
+     * @param last the sink of the table, or the job of the check
+     */
+    Upstream(Map<String, List<Stage>> writers, Stage last, String table, long nowMs) {
+        this.writers = writers;
+        this.nowMs = nowMs;
+        this.last = last;
+        this.table = table;
+        Set<String> inputs = last.tables().getOrDefault(table, Set.of());
+        inputs.forEach(this::addToLineage);
+        lineage.add(table);
+        inputs.forEach(this::addWritersOf);
+        add(last, table);
+        if (writers.containsKey(table)) { // A check is no topic.
+            positionsOf(last, table).forEach(this::addWrittenPosition);
+        }
+    }
+
+    /** Returns the names of the parts before the last one. */
+    Set<String> parts() {
+        return parts;
+    }
+
+    /** @param staleBeforeMs a table that shows an earlier state is in trouble */
+    TableVerdict verdict(long staleBeforeMs) {
+        boolean isLoading = has(Verdict.LOADING);
+        boolean isStopped = has(Verdict.STOPPED);
+        Cause cause = causes.stream()
+                // During a load, an order's customer may be yet to come.
+                .filter(each -> !isLoading || each.verdict() != Verdict.FAILING)
+                .min(Cause.WORST_FIRST)
+                .orElse(null);
+        boolean isLoaded = hasTime && !isLoading;
+        // A load that has stopped does not end, so it excuses no delay.
+        if ((isLoaded || isStopped) && asOf < staleBeforeMs && (cause == null || cause.code() == null)) {
+            cause = stale(cause);
+        }
+        boolean showsState = isLoaded || (isStopped && hasWrittenPosition);
+        return TableVerdict.of(
+                last.name(), table, cause, showsState ? asOf : null, last.rows().get(table));
+    }
+
+    private Cause stale(@Nullable Cause known) {
+        Cause delay =
+                known != null ? known : new Cause(Verdict.BEHIND, slowest, null, slowest + " is behind its input");
+        return new Cause(
+                delay.verdict(), delay.part(), Code.STALE, delay.text() + ", so the rows are older than stale allows");
+    }
+
+    private boolean has(Verdict verdict) {
+        return causes.stream().anyMatch(cause -> cause.verdict() == verdict);
+    }
+
+    private List<Stage> writersOf(String topic) {
+        return writers.getOrDefault(topic, List.of());
+    }
+
+    private void addToLineage(String topic) {
+        if (lineage.add(topic)) {
+            writersOf(topic).forEach(writer -> writer.inputsOf(topic).forEach(this::addToLineage));
+        }
+    }
+
+    /** The parts nearer to the source come first, since their trouble may be the cause of the others'. Jobs may read each other in a loop. */
+    private void addWritersOf(String topic) {
+        if (topics.add(topic)) {
+            for (Stage writer : writersOf(topic)) {
+                if (parts.add(writer.name())) {
+                    writer.inputs().forEach(this::addWritersOf);
+                }
+                add(writer, topic);
+            }
+        }
+    }
+
+    private void add(Stage stage, String topic) {
+        if (stage.cause() != null) {
+            causes.add(stage.cause());
+        }
+        Cause ofTopic = stage.causes().get(topic);
+        if (ofTopic != null && (ofTopic.verdict() != Verdict.INCOMPLETE || lineage.contains(topic))) {
+            causes.add(ofTopic);
+        }
+        hasComparison |= stage.compared().contains(topic);
+        hasSourceWithoutLog |= stage.onlyCompares();
+        Long time = stage.asOf();
+        hasTime &= time != null;
+        if (time != null) {
+            addTime(stage, time);
+        }
+        positionsOf(stage, topic)
+                .filter(position -> position.ms() != SourceTime.UNKNOWN_MS)
+                .forEach(position -> addPosition(stage, position, topic));
+    }
+
+    /** Returns the source's times of the positions that a part has reached in a topic or a check. */
+    private Stream<SourceTime> positionsOf(Stage stage, String topic) {
+        return Stream.concat(Stream.of(stage), writersOf(topic).stream())
+                .flatMap(writer -> Stream.ofNullable(stage.times().get(writer.name())));
+    }
+
+    /** A compared table is as old as the pause that the user has chosen. Only the time of a log beside it tells a delay. */
+    private void addPosition(Stage stage, SourceTime position, String topic) {
+        // A topic without a time is no newer than the others.
+        long timeMs = position.of(topic) == SourceTime.UNKNOWN_MS ? position.ms() : position.of(topic);
+        addTime(stage, timeMs);
+        long delayMs = nowMs - (hasComparison ? position.ms() : timeMs);
+        if (delayMs > StageReader.BEHIND_MS && !hasSourceWithoutLog) {
+            causes.add(Cause.behind(stage.name(), delayMs));
+        }
+    }
+
+    private void addTime(Stage stage, long timeMs) {
+        if (timeMs < asOf) {
+            asOf = timeMs;
+            slowest = stage.name();
+        }
+    }
+
+    /** A table whose topic has positions is loading until its sink has written one. */
+    private void addWrittenPosition(SourceTime position) {
+        hasWrittenPosition = position.of(table) != SourceTime.UNKNOWN_MS;
+        if (!hasWrittenPosition) {
+            causes.add(new Cause(
+                    Verdict.LOADING, last.name(), null, last.name() + " has yet to write all rows of " + table));
+        }
+    }
+}

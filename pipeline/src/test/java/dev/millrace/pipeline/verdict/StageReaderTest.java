@@ -1,0 +1,96 @@
+package dev.millrace.pipeline.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.health.MirrorFigures;
+import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.rows.contract.SourceTime;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class StageReaderTest {
+    private static final long NOW_MS = 60_000;
+    private static final Map<String, List<String>> VIEWS =
+            Map.of("sales", List.of("orders"), "names", List.of("customers"));
+
+    private Set<String> gone = Set.of();
+    private Trouble trouble;
+    private MirrorFigures mirror;
+    private SourceTime position;
+
+    private Stage read(ConnectorType type, Problem... findings) {
+        var plan = new ConnectorPlan("part", Map.of(), 0, TargetState.RUNNING, List.of(), 0, null, null, false);
+        var connector =
+                new StatusDetails.Part(null, RunState.RUNNING, "", null, Activity.ofProblems(List.of(findings)));
+        var details = new StatusDetails("part", type, true, connector, List.of(), null, trouble);
+        Map<String, List<String>> views = type == ConnectorType.JOB ? VIEWS : Map.of();
+        Set<String> inputs = type == ConnectorType.SOURCE ? Set.of() : Set.of("orders", "customers");
+        return new StageReader(plan, details, mirror, position, Map.of(), false, NOW_MS)
+                .read(inputs, views.keySet(), views, Set.of(), gone, null);
+    }
+
+    private static Problem about(String table, Code code) {
+        return code.of("{} lacks rows", Term.table(table));
+    }
+
+    @Test
+    void a_jobs_dead_letter_spoils_the_views_that_read_its_table() {
+        Stage job = read(ConnectorType.JOB, about("orders", Code.DEAD_LETTERS));
+
+        assertThat(job.cause()).isNull();
+        assertThat(job.causes()).containsOnlyKeys("sales");
+    }
+
+    @Test
+    void a_finding_about_an_unknown_table_spoils_all() {
+        assertThat(read(ConnectorType.JOB, about("other", Code.DEAD_LETTERS))
+                        .cause()
+                        .verdict())
+                .isEqualTo(Verdict.INCOMPLETE);
+        assertThat(read(ConnectorType.SINK, about("other", Code.NEEDS_REPAIR))
+                        .cause()
+                        .verdict())
+                .isEqualTo(Verdict.INCOMPLETE);
+    }
+
+    @Test
+    void a_table_that_is_dropped_at_both_ends_spoils_none() {
+        gone = Set.of("notes");
+
+        Stage sink = read(ConnectorType.SINK, about("notes", Code.NEEDS_REPAIR));
+
+        assertThat(sink.cause()).isNull();
+        assertThat(sink.causes()).isEmpty();
+    }
+
+    @Test
+    void a_sink_that_retries_names_its_table_but_not_the_error() {
+        trouble = new Trouble(Trouble.State.RETRYING, about("orders", Code.BAD_ROW), 0);
+
+        assertThat(read(ConnectorType.SINK).cause().text())
+                .endsWith(", at table orders")
+                .doesNotContain("lacks rows");
+    }
+
+    @Test
+    void a_halted_mirror_loads_only_the_tables_that_its_position_lacks() {
+        mirror = new MirrorFigures(Map.of("orders", "waiting", "notes", "waiting"), null, null, true);
+        position = new SourceTime(30_000, Map.of("notes", SourceTime.UNKNOWN_MS));
+
+        Stage source = read(ConnectorType.SOURCE);
+
+        assertThat(source.causes()).containsOnlyKeys("notes");
+        assertThat(source.asOf()).isEqualTo(30_000);
+    }
+}
