@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class LogFixture extends SourceFixture {
 
     private static final Set<String> ROUTINE =
-            Set.of("FOLLOW", "OFFSET", "COMMIT", "PROGRESS", "CONSISTENT", "OUTDATED", "CAUGHT_UP");
+            Set.of("FOLLOW", "OFFSET", "COMMIT", "PROGRESS", "CONSISTENT", "OUTDATED", "HEARTBEAT", "CAUGHT_UP");
 
     LogFixture(TestDatabase kind) {
         super(kind);

@@ -364,6 +364,20 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void heartbeats_go_on_while_the_source_is_idle_and_follow_the_changes_before_their_time() {
+        run();
+        sql("update t set v = 'b'");
+        long changedMs = System.currentTimeMillis();
+
+        List<SourceRecord> records = source.readUntil(read -> read.stream()
+                .anyMatch(record -> record.value() instanceof SourceEvent.Heartbeat heartbeat
+                        && heartbeat.time().ms() > changedMs));
+
+        assertThat(words(records)).isEqualTo("1=b");
+        assertThat(words(until("HEARTBEAT"))).isEmpty();
+    }
+
+    @Test
     void a_key_that_changed_under_another_replica_identity_is_noticed() {
         sql("alter table t alter v set not null", "create unique index i on t (v)");
 
