@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param position the source's time of its last position; null unless it is a mirror or job that has one
  * @param ofNewSink the times that its tables have if it is a sink that has written nothing, by their writers
  * @param isLoading whether it is a source with an end that it has yet to reach, or a mirror that has yet to find its tables
+ * @param hasNeverRun whether it is a mirror or job that has yet to claim its topics
  */
 record StageReader(
         ConnectorPlan plan,
@@ -43,6 +44,7 @@ record StageReader(
         @Nullable SourceTime position,
         Map<String, SourceTime> ofNewSink,
         boolean isLoading,
+        boolean hasNeverRun,
         long nowMs) {
     /** Tasks measure their backlog every two seconds, and a file sink or a job may gather records for some more. */
     static final long BEHIND_MS = 10_000;
@@ -68,6 +70,9 @@ record StageReader(
         if (atEnd == null) {
             Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
                     .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
+        }
+        if (hasNeverRun && plan.target() != TargetState.RUNNING) {
+            outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
         }
         Map<String, Set<String>> tables = tables(inputs);
 

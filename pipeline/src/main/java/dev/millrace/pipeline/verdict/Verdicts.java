@@ -14,6 +14,7 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.sql.ViewInputs;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Problem;
@@ -164,6 +165,8 @@ public final class Verdicts {
         SourceTime position = positions == null ? null : positions.timeOf(name);
         Map<String, SourceTime> ofNewSink =
                 positions == null || part.type() != ConnectorType.SINK ? Map.of() : positions.timesOfNewReader(inputs);
+        boolean writesPositions = part.type() == ConnectorType.JOB || Mirror.isEnabled(part.config());
+        boolean hasNeverRun = writesPositions && positions != null && positions.lacksClaim(name);
         return new StageReader(
                         plan,
                         worker.statuses().details(plan, part.type()),
@@ -171,6 +174,7 @@ public final class Verdicts {
                         position,
                         ofNewSink,
                         isLoading,
+                        hasNeverRun,
                         nowMs)
                 .read(inputs, outputs, ViewInputs.of(plan.config()), wanted(lostBy(part)), lost, atEnd.get(name));
     }

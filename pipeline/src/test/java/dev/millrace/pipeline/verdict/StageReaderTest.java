@@ -25,18 +25,20 @@ class StageReaderTest {
             Map.of("sales", List.of("orders"), "names", List.of("customers"));
 
     private Set<String> gone = Set.of();
+    private TargetState target = TargetState.RUNNING;
+    private boolean hasNeverRun;
     private Trouble trouble;
     private MirrorFigures mirror;
     private SourceTime position;
 
     private Stage read(ConnectorType type, Problem... findings) {
-        var plan = new ConnectorPlan("part", Map.of(), 0, TargetState.RUNNING, List.of(), 0, null, null, false);
+        var plan = new ConnectorPlan("part", Map.of(), 0, target, List.of(), 0, null, null, false);
         var connector =
                 new StatusDetails.Part(null, RunState.RUNNING, "", null, Activity.ofProblems(List.of(findings)));
         var details = new StatusDetails("part", type, true, connector, List.of(), null, trouble);
         Map<String, List<String>> views = type == ConnectorType.JOB ? VIEWS : Map.of();
         Set<String> inputs = type == ConnectorType.SOURCE ? Set.of() : Set.of("orders", "customers");
-        return new StageReader(plan, details, mirror, position, Map.of(), false, NOW_MS)
+        return new StageReader(plan, details, mirror, position, Map.of(), false, hasNeverRun, NOW_MS)
                 .read(inputs, views.keySet(), views, Set.of(), gone, null);
     }
 
@@ -81,6 +83,16 @@ class StageReaderTest {
         assertThat(read(ConnectorType.SINK).cause().text())
                 .endsWith(", at table orders")
                 .doesNotContain("lacks rows");
+    }
+
+    @Test
+    void the_views_of_a_job_that_was_paused_before_its_start_have_yet_to_be_loaded() {
+        target = TargetState.PAUSED;
+        hasNeverRun = true;
+
+        assertThat(read(ConnectorType.JOB).causes().values())
+                .extracting(Cause::verdict)
+                .containsExactly(Verdict.LOADING, Verdict.LOADING);
     }
 
     @Test

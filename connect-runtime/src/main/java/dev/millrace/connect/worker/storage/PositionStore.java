@@ -190,6 +190,11 @@ public final class PositionStore implements StorageLog.Reader {
         return new PositionTimes(image).ofWriter(writer);
     }
 
+    /** Returns whether a mirror or job has never started, so that its topics can't be told from those without positions. */
+    public synchronized boolean lacksClaim(String writer) {
+        return image.lacksClaim(writer, Set.of());
+    }
+
     /** See {@link PositionTimes#ofNewReader}. */
     public synchronized Map<String, SourceTime> timesOfNewReader(Set<String> topics) {
         return new PositionTimes(image).ofNewReader(topics);
