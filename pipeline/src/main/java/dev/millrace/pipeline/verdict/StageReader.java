@@ -71,12 +71,13 @@ record StageReader(
             Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
                     .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
         }
-        if (hasNeverRun && plan.target() != TargetState.RUNNING) {
-            outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
-        }
+        
         Map<String, Set<String>> tables = tables(inputs);
 
         Cause ofAll = atEnd == null ? state(inputs) : null;
+        if (hasNeverRun && ofAll != null && ofAll.verdict() == Verdict.STOPPED) {
+            outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
+        }
         for (Problem found : atEnd == null ? findings() : atEnd) {
             Cause cause = causeOf(found);
             String subject = found.subject() == null ? "" : found.subject().name();
