@@ -71,7 +71,7 @@ record StageReader(
             Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
                     .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
         }
-        
+
         Map<String, Set<String>> tables = tables(inputs);
 
         Cause ofAll = atEnd == null ? state(inputs) : null;

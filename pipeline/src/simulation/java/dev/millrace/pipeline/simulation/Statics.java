@@ -1,13 +1,12 @@
 package dev.millrace.pipeline.simulation;
 
 import dev.millrace.connect.whole.HeldMemory;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.pipeline.simulation.database.ServerDialect;
 import dev.millrace.pipeline.simulation.thread.SimulatedProcess;
 import java.lang.reflect.Constructor;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,16 +17,15 @@ public final class Statics {
 
     private Statics() {}
 
-    @SuppressWarnings("unchecked") // Each field has one type.
-    private static <T> T ofProcess(String field, Supplier<T> first) {
-        return (T) SimulatedProcess.current().staticValue(field, first);
+    private static Object ofProcess(String field, Supplier<Object> first) {
+        return SimulatedProcess.current().staticValue(field, first);
     }
 
-    public static List<Dialect> dialects() {
+    public static Object dialects() {
         return List.of(ServerDialect.INSTANCE);
     }
 
-    public static HeldMemory heldMemory() {
+    public static Object heldMemory() {
         return ofProcess("heldMemory", () -> {
             try {
                 Constructor<HeldMemory> constructor = HeldMemory.class.getDeclaredConstructor(long.class);
@@ -39,19 +37,33 @@ public final class Statics {
         });
     }
 
-    public static AtomicLong heldBytes() {
+    public static Object heldBytes() {
         return ofProcess("heldBytes", AtomicLong::new);
     }
 
-    public static Map<Object, Object> waitingRooms() {
+    public static Object waitingRooms() {
         return ofProcess("waitingRooms", HashMap::new);
     }
 
-    public static AtomicInteger readingTasks() {
+    public static Object readingTasks() {
         return ofProcess("readingTasks", AtomicInteger::new);
     }
 
-    public static Semaphore wideTurn() {
+    public static Object wideTurn() {
         return ofProcess("wideTurn", () -> new Semaphore(1, true));
+    }
+
+    /** A killed process returns no permits, so shared ones would run out after some thousand seeds. */
+    public static Object pluginCallers() {
+        return ofProcess("pluginCallers", () -> {
+            try {
+                Constructor<?> constructor = Class.forName("dev.millrace.connect.worker.CallPermits")
+                        .getDeclaredConstructor(int.class, Duration.class);
+                constructor.setAccessible(true);
+                return constructor.newInstance(32, Duration.ofSeconds(5));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        });
     }
 }

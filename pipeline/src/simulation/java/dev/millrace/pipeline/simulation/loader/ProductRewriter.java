@@ -17,12 +17,20 @@ final class ProductRewriter extends ClassVisitor {
 
     /** The static fields that are read from the method of {@code Statics} with their name. */
     private static final Map<String, String> STATICS = Map.of(
-            "dev/millrace/connect/whole/HeldMemory.HEAP", "heldMemory",
-            "dev/millrace/connector/jdbc/dialect/Dialects.ALL", "dialects",
-            "dev/millrace/connector/jdbc/sink/WriteBehind.HELD_BYTES", "heldBytes",
-            "dev/millrace/connector/jdbc/sink/waiting/WaitingRoom.ROOMS", "waitingRooms",
-            "dev/millrace/connector/jdbc/source/query/HeapShare.TASKS", "readingTasks",
-            "dev/millrace/connector/jdbc/source/query/HeapShare.WIDE_TURN", "wideTurn");
+            "dev/millrace/connect/whole/HeldMemory.HEAP",
+            "heldMemory",
+            "dev/millrace/connect/worker/PluginCalls.CALLERS",
+            "pluginCallers",
+            "dev/millrace/connector/jdbc/dialect/Dialects.ALL",
+            "dialects",
+            "dev/millrace/connector/jdbc/sink/WriteBehind.HELD_BYTES",
+            "heldBytes",
+            "dev/millrace/connector/jdbc/sink/waiting/WaitingRoom.ROOMS",
+            "waitingRooms",
+            "dev/millrace/connector/jdbc/source/query/HeapShare.TASKS",
+            "readingTasks",
+            "dev/millrace/connector/jdbc/source/query/HeapShare.WIDE_TURN",
+            "wideTurn");
 
     /** The classes that hold a file's lock or native memory. */
     private static final Set<String> RESOURCES = Set.of(
@@ -72,7 +80,9 @@ final class ProductRewriter extends ClassVisitor {
             if (method == null) {
                 super.visitFieldInsn(opcode, owner, name, descriptor);
             } else {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, SIMULATION + "Statics", method, "()" + descriptor, false);
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, SIMULATION + "Statics", method, "()Ljava/lang/Object;", false);
+                super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(descriptor).getInternalName());
             }
         }
 
