@@ -279,12 +279,14 @@ public final class ColumnGrowth {
         if (indexed != null && types.isTextBetween(column.type(), indexed, type)) {
             refusal = statements.attempt(handle -> engine.widen(handle, table, column, indexed));
         }
+        if (refusal != null) {
+            settle(table);
+        }
         Catalog.Table changed = statements.find(table);
         TableColumn wider = changed == null ? null : changed.columns().get(column.name());
         // A task that wakes from a long pause may find that its successor has changed the column.
         if (refusal != null
                 && (wider == null || wider.type().name().equals(column.type().name()))) {
-            settle(table);
             String reason = statements.database().explain(refusal);
             refusals.put(List.of(table, column.name()), reason);
             Code.TABLE_MISMATCH.warn(
