@@ -23,7 +23,7 @@ public final class Heartbeats {
         return new Posting(NAME, text.toString());
     }
 
-    public static boolean isOne(@Nullable PositionRecord record) {
+    public static boolean isHeartbeat(@Nullable PositionRecord record) {
         return record instanceof Posting posting && posting.name().equals(NAME);
     }
 

@@ -55,7 +55,7 @@ public final class PositionImage {
             writer.add(announcement, offset, timeMs, compactedUntil);
         } else if (record instanceof PositionRecord.Posting posting) {
             writer.notes.put(posting.name(), new Positions.Note(offset, posting.text()));
-            if (Heartbeats.isOne(posting)) {
+            if (Heartbeats.isHeartbeat(posting)) {
                 writer.onHeartbeat(Heartbeats.timeOf(posting));
             }
         } else if (record instanceof Claim claim) {

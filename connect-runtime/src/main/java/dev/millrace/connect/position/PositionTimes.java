@@ -57,7 +57,7 @@ public final class PositionTimes {
                 times.put(writer.name, SourceTime.UNKNOWN);
             } else if (timeOf(last, Set.of()) != null) {
                 State shown = writer.lastWithin(ends -> topics.stream().allMatch(topic -> isReached.test(topic, ends)));
-                // A topic that its writer never fills, as behind a filter, lacks nothing.
+                // Only listed topics must be in the shown state. One whose rows are all filtered out is never listed.
                 List<String> filled = topics.stream().filter(last.ends()::has).toList();
                 SourceTime time = shown == null ? null : timeOf(shown, filled);
                 times.put(writer.name, time == null ? SourceTime.UNKNOWN : time);

@@ -108,7 +108,7 @@ final class WriterHistory {
         return found;
     }
 
-    /** A replaced task may send an earlier time than its successor has. Both are true. */
+    /** Dates the last state. The later time counts, since the heartbeat of a replaced task may arrive after one of its successor. */
     void onHeartbeat(SourceTime time) {
         sourceTime = sourceTime == null ? time : time.max(sourceTime);
         if (!states.isEmpty()) {

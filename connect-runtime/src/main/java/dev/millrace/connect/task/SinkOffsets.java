@@ -204,7 +204,7 @@ final class SinkOffsets {
         return held >= 0 ? held : SinkInput.position(consumer, partition, otherwise);
     }
 
-    /** Like {@link #position}, but behind a last record that the connector only reads again. */
+    /** Like {@link #position}, but counts the last written record as delivered while the connector reads it again to recognize its topic. */
     long deliveredUntil(TopicPartition partition, long otherwise) {
         long position = position(partition, otherwise);
         return rereadsLastRecord(partition, position) ? committed(partition) : position;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mirror null unless it is one
  * @param position the source's time of its last position; null unless it is a mirror or job that has one
- * @param ofNewSink the times that its tables have if it is a sink that has written nothing, by their writers
+ * @param timesOfEmptyTarget the times that its tables have if it is a sink that has written nothing, by their writers
  * @param isLoading whether it is a source with an end that it has yet to reach, or a mirror that has yet to find its tables
  * @param hasNeverRun whether it is a mirror or job that has yet to claim its topics
  */
@@ -42,7 +42,7 @@ record StageReader(
         StatusDetails details,
         @Nullable MirrorFigures mirror,
         @Nullable SourceTime position,
-        Map<String, SourceTime> ofNewSink,
+        Map<String, SourceTime> timesOfEmptyTarget,
         boolean isLoading,
         boolean hasNeverRun,
         long nowMs) {
@@ -56,7 +56,7 @@ record StageReader(
     /**
      * @param views as in {@link Stage}
      * @param lost the topics whose tables it finds no more
-     * @param gone all topics whose tables are gone from their sources
+     * @param lostByAnySource all topics whose tables are gone from their sources
      * @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs
      */
     Stage read(
@@ -64,7 +64,7 @@ record StageReader(
             Set<String> outputs,
             Map<String, List<String>> views,
             Set<String> lost,
-            Set<String> gone,
+            Set<String> lostByAnySource,
             @Nullable List<Problem> atEnd) {
         Map<String, Cause> causes = new HashMap<>();
         if (atEnd == null) {
@@ -73,7 +73,6 @@ record StageReader(
         }
 
         Map<String, Set<String>> tables = tables(inputs);
-
         Cause ofAll = atEnd == null ? state(inputs) : null;
         if (hasNeverRun && ofAll != null && ofAll.verdict() == Verdict.STOPPED) {
             outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
@@ -83,7 +82,7 @@ record StageReader(
             String subject = found.subject() == null ? "" : found.subject().name();
             // The job of the checks has one view for all of them.
             List<String> readers = tables.isEmpty() ? viewsThatRead(subject, views) : List.of();
-            boolean isOfFormerTable = details.type() == ConnectorType.SINK && gone.contains(subject);
+            boolean isOfFormerTable = details.type() == ConnectorType.SINK && lostByAnySource.contains(subject);
             if (tables.containsKey(subject) || outputs.contains(subject)) {
                 causes.put(subject, cause);
             } else if (!readers.isEmpty()) {
@@ -143,7 +142,7 @@ record StageReader(
         if (position != null) {
             return Map.of(plan.name(), position);
         }
-        Map<String, SourceTime> written = new HashMap<>(ofNewSink);
+        Map<String, SourceTime> written = new HashMap<>(timesOfEmptyTarget);
         WrittenTimes.earliest(details.parts().map(part -> part.activity().sourceTimes()))
                 .forEach(written::replace);
         return written;
@@ -237,7 +236,6 @@ record StageReader(
         if (details.tasks().stream().anyMatch(task -> task.state() == RunState.UNASSIGNED)) {
             return null;
         }
-
         return details.tasks().stream()
                 .flatMap(task -> Stream.ofNullable(task.activity().flow().behindSince()))
                 .reduce(readUntilMs(), Math::min);

@@ -59,12 +59,12 @@ final class Upstream {
         boolean isLoading = has(Verdict.LOADING);
         boolean isStopped = has(Verdict.STOPPED);
         Cause cause = causes.stream()
-                // During a load, an order's customer may be yet to come.
+                // A check may fail during a load only because a table is not complete yet.
                 .filter(each -> !isLoading || each.verdict() != Verdict.FAILING)
                 .min(Cause.WORST_FIRST)
                 .orElse(null);
         boolean isLoaded = hasTime && !isLoading;
-        // A load that has stopped does not end, so it excuses no delay.
+        // A table is not stale during its load, unless that load has stopped.
         if ((isLoaded || isStopped) && asOf < staleBeforeMs && (cause == null || cause.code() == null)) {
             cause = stale(cause);
         }
@@ -134,7 +134,7 @@ final class Upstream {
 
     /** A compared table is as old as the pause that the user has chosen. Only the time of a log beside it tells a delay. */
     private void addPosition(Stage stage, SourceTime position, String topic) {
-        // A topic without a time is no newer than the others.
+        // If the time of this topic is unknown, it is at least as old as the other topics of the position.
         long timeMs = position.of(topic) == SourceTime.UNKNOWN_MS ? position.ms() : position.of(topic);
         addTime(stage, timeMs);
         long delayMs = nowMs - (hasComparison ? position.ms() : timeMs);

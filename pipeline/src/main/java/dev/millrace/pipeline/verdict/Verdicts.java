@@ -163,7 +163,7 @@ public final class Verdicts {
                         : mirror.phases().isEmpty());
         PositionStore positions = worker.storage().positions();
         SourceTime position = positions == null ? null : positions.timeOf(name);
-        Map<String, SourceTime> ofNewSink =
+        Map<String, SourceTime> timesOfEmptyTarget =
                 positions == null || part.type() != ConnectorType.SINK ? Map.of() : positions.timesOfNewReader(inputs);
         boolean writesPositions = part.type() == ConnectorType.JOB || Mirror.isEnabled(part.config());
         boolean hasNeverRun = writesPositions && positions != null && positions.lacksClaim(name);
@@ -172,7 +172,7 @@ public final class Verdicts {
                         worker.statuses().details(plan, part.type()),
                         mirror,
                         position,
-                        ofNewSink,
+                        timesOfEmptyTarget,
                         isLoading,
                         hasNeverRun,
                         nowMs)

@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Replaces static fields of the product, so that each simulated process has its own. {@code ProductRewriter} lists them. */
 public final class Statics {
@@ -26,15 +27,9 @@ public final class Statics {
     }
 
     public static Object heldMemory() {
-        return ofProcess("heldMemory", () -> {
-            try {
-                Constructor<HeldMemory> constructor = HeldMemory.class.getDeclaredConstructor(long.class);
-                constructor.setAccessible(true);
-                return constructor.newInstance(Runtime.getRuntime().maxMemory() / 3);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        return ofProcess(
+                "heldMemory",
+                () -> construct(HeldMemory.class.getName(), Runtime.getRuntime().maxMemory() / 3));
     }
 
     public static Object heldBytes() {
@@ -55,15 +50,21 @@ public final class Statics {
 
     /** A killed process returns no permits, so shared ones would run out after some thousand seeds. */
     public static Object pluginCallers() {
-        return ofProcess("pluginCallers", () -> {
-            try {
-                Constructor<?> constructor = Class.forName("dev.millrace.connect.worker.CallPermits")
-                        .getDeclaredConstructor(int.class, Duration.class);
-                constructor.setAccessible(true);
-                return constructor.newInstance(32, Duration.ofSeconds(5));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        return ofProcess(
+                "pluginCallers", () -> construct("dev.millrace.connect.worker.CallPermits", 32, Duration.ofSeconds(5)));
+    }
+
+    /** Calls a constructor that the product does not make public. It is chosen by its number of parameters. */
+    private static Object construct(String className, Object... arguments) {
+        try {
+            Constructor<?> constructor = Stream.of(Class.forName(className).getDeclaredConstructors())
+                    .filter(each -> each.getParameterCount() == arguments.length)
+                    .findFirst()
+                    .orElseThrow();
+            constructor.setAccessible(true);
+            return constructor.newInstance(arguments);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

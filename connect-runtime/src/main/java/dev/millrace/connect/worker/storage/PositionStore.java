@@ -180,7 +180,7 @@ public final class PositionStore implements StorageLog.Reader {
     /** A heartbeat brings no position, so it wakes no reader. */
     private void apply(Key key, @Nullable PositionRecord value, long offset, long timeMs) {
         image.apply(key.connector(), value, offset, timeMs);
-        if (!Heartbeats.isOne(value)) {
+        if (!Heartbeats.isHeartbeat(value)) {
             onChange();
         }
     }
