@@ -17,17 +17,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies a sink's {@code auto.offset.reset} in place of its consumer, which would pass over deleted records without a word. Task's thread
  * only.
  */
 final class SinkOffsetReset {
-
-    /** The warnings of this package's own loggers stay out of a task's status. */
-    private static final Logger STATUS = LoggerFactory.getLogger("dev.millrace.connect.LostRecords");
 
     private static final String BY_DURATION = "by_duration:";
 
@@ -78,10 +73,10 @@ final class SinkOffsetReset {
     private void warnOfBeginning(TopicPartition partition, long start) {
         if (start > 0) {
             requireLossAllowed();
-            STATUS.warn(
+            Code.LOST_BEGINNING.warn(
                     "The input has lost its beginning: up to {} records of {} were deleted before this sink began; reload their source",
                     number(start),
-                    partition);
+                    Term.table(partition.topic()).as(partition.toString()));
         }
     }
 

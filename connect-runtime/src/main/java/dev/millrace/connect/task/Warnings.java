@@ -22,6 +22,9 @@ public final class Warnings {
     /** A class that warns of each record or retry leaves room for the others. */
     private static final int COUNT_PER_LOGGER_MAX = 8;
 
+    /** A lasting warning decides the verdict on its table. With so many, the worker stores one for all tables. */
+    private static final int LASTING_COUNT_MAX = 100;
+
     private static final int LENGTH_MAX = 500;
 
     /** A warning with a code is written for users, and may be a list. */
@@ -64,7 +67,10 @@ public final class Warnings {
         long ofLogger = byText.values().stream()
                 .filter(other -> other.logger().equals(entry.logger()))
                 .count();
-        if (byText.size() < COUNT_MAX && ofLogger < COUNT_PER_LOGGER_MAX) {
+        boolean hasRoom = entry.problem().code().outlastsTask()
+                ? byText.size() < LASTING_COUNT_MAX
+                : byText.size() < COUNT_MAX && ofLogger < COUNT_PER_LOGGER_MAX;
+        if (hasRoom) {
             byText.put(text, entry);
         } else {
             incomplete = true;

@@ -11,7 +11,6 @@ import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
-import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -37,7 +36,7 @@ record ConnectorControl(ConnectWorker connect) {
         if (includeTasks && !onlyFailed) { // The user accepts the loss: not each source can be read again.
             Futures.get(
                     new DueRepairs(connect.writable())
-                            .update(name, problem -> problem.code() == Code.LOST_RECORDS, List.of()),
+                            .update(name, problem -> problem.code().isLoss(), List.of()),
                     "forget the lost records of " + name);
         }
         connect.writable().broadcast(request);

@@ -99,4 +99,13 @@ class WarningsTest {
     private List<String> lines() {
         return warnings.all().stream().map(Problem::toString).toList();
     }
+
+    @Test
+    void warnings_that_decide_verdicts_have_more_room() {
+        var all = new Warnings();
+        for (int table = 0; table < 60; table++) {
+            all.add("counts", Code.NEEDS_REPAIR.of("table {} was emptied", table), null);
+        }
+        assertThat(all.all()).hasSize(60);
+    }
 }

@@ -104,7 +104,7 @@ public record ShortFormWords(
                         fileAdvice(", or after apply: millrace reload"),
                         ")");
             case WORDS, REMEDY, AND, QUOTE, LOCATION, LINE, KEY, TABLE, TOPIC, COLUMN -> term;
-            case FILE_ADVICE, OPTION_ADVICE, PAGE -> term;
+            case VERIFY, FILE_ADVICE, OPTION_ADVICE, PAGE -> term;
         };
     }
 

@@ -76,7 +76,17 @@ final class JobMeter {
                                 + " own retention, and reload their source",
                         String.format(Locale.ROOT, "%,d", loss.getValue()),
                         Term.table(loss.getKey())));
-        return Stream.concat(losses, gaps.warnings().stream().map(line -> Problem.of(Code.OTHER, line)));
+        Stream<Problem> beginnings = gaps.lostBeginnings().entrySet().stream()
+                .map(loss -> Code.LOST_BEGINNING.of(
+                        "The input has lost its beginning: up to {} records of {} were deleted before this job began; reload their source",
+                        String.format(Locale.ROOT, "%,d", loss.getValue()),
+                        Term.table(loss.getKey())));
+        Stream<Problem> repeats = gaps.hasStateWithoutOffsets()
+                ? Stream.of(Code.NEEDS_REPAIR.of(
+                        "The job has kept its state, but its offsets were reset or have expired, so it may count records twice:"
+                                + " recompute it or, outside a pipeline, give it another application.id"))
+                : Stream.empty();
+        return Stream.of(losses, beginnings, repeats).flatMap(some -> some);
     }
 
     JobPulse pulse() {

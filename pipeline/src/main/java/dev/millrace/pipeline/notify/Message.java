@@ -64,7 +64,8 @@ record Message(String text, String pipeline, List<Entry> events) {
             case DEAD_LETTERS -> " has set rows aside";
             case FAILED_CHECK -> " has found rows";
             case NEEDS_REPAIR -> " needs a repair";
-            case LOST_RECORDS -> " has missed records";
+            case LOST_RECORDS, LOST_BEGINNING -> " has missed records";
+            case UNCERTAIN_ROWS -> " may have missed rows";
             case STALE -> " is too far behind";
             case OUT_OF_MEMORY -> " is out of memory, and needs a larger `MILLRACE_HEAP`";
             default -> " is failing";

@@ -129,6 +129,13 @@ public record DeployedPipeline(
     }
 
     /** Returns the pipeline's parts, and then the others. */
+    public DeployedPart part(String connector) {
+        return all().stream()
+                .filter(part -> part.connector().equals(connector))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public List<DeployedPart> all() {
         return Stream.concat(parts.stream(), others.stream()).toList();
     }

@@ -5,8 +5,10 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.deadletter.LetterWatch;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.connect.worker.storage.DueRepairs;
+import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.verdict.CheckResults;
 import dev.millrace.pipeline.verdict.TableVerdict;
+import dev.millrace.pipeline.verdict.Verdict;
 import dev.millrace.pipeline.verdict.Verdicts;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -15,7 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The verdicts at the end of a run.
@@ -23,6 +29,9 @@ import java.util.stream.Stream;
  * @param failedChecks a line for each, with its first rows
  */
 public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LastVerdicts.class);
+
     /** For a run that has processed all its input. Waits for the brokers. */
     public static LastVerdicts atEnd(ConnectWorker worker, Map<String, Map<String, String>> parts, boolean hasLetters) {
         Map<String, List<Problem>> findings = new HashMap<>();
@@ -35,6 +44,29 @@ public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks)
             findings.put(name, found);
         });
         return of(worker.worker(), findings, findings.values().stream().flatMap(List::stream));
+    }
+
+    /**
+     * Writes the time of each current table into its target. A refusal only goes to the log, as in a run without an end.
+     *
+     * @param startedMs the start of the run, after which its sources were read
+     */
+    public void writeFreshness(ConnectWorker worker, long startedMs) {
+        Map<String, Map<String, Long>> bySink = tables.stream()
+                .filter(table -> table.verdict() == Verdict.CURRENT)
+                .collect(Collectors.groupingBy(
+                        TableVerdict::part, Collectors.toMap(TableVerdict::name, table -> startedMs)));
+        worker.worker().storage().activities().onFreshness(bySink, Set.copyOf(worker.connectors()));
+        for (String sink : bySink.keySet()) {
+            try {
+                OpenSink.writeFreshness(worker.worker(), sink, worker.config(sink));
+            } catch (ConnectException e) {
+                LOG.info(
+                        "The freshness of tables is not written: connector={} error={}",
+                        sink,
+                        worker.worker().secrets().hide(e.toString()));
+            }
+        }
     }
 
     /** For a run that is stopped. Its brokers may be gone, so the last known findings count. */

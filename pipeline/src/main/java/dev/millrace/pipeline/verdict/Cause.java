@@ -15,6 +15,11 @@ public record Cause(Verdict verdict, String part, @Nullable Code code, String te
     static final Comparator<Cause> WORST_FIRST =
             Comparator.comparing((Cause cause) -> cause.code == null).thenComparing(Cause::verdict);
 
+    /** Returns this one if both are as bad. */
+    Cause worse(Cause other) {
+        return WORST_FIRST.compare(other, this) < 0 ? other : this;
+    }
+
     static Cause behind(String part, long delayMs) {
         return new Cause(Verdict.BEHIND, part, null, part + " is " + delayMs / 1_000 + " s behind its input");
     }

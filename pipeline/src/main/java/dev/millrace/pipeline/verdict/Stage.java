@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param times the source's time of its last position under its own name, or for a sink those that it has written, by their writers
  * @param compared the outputs of a mirror that change only with its comparisons
  * @param onlyCompares whether it is a mirror that reads no table from a log
+ * @param frozen the tables of a sink that their source has lost, at an unknown time
  */
 record Stage(
         String name,
@@ -31,6 +32,7 @@ record Stage(
         Map<String, SourceTime> times,
         Set<String> compared,
         boolean onlyCompares,
+        Set<String> frozen,
         Map<String, Long> rows) {
     /** A result of Java may follow from any input. */
     Collection<String> inputsOf(String output) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,13 +51,19 @@ record StageReader(
     static final long BEHIND_MS = 10_000;
 
     /** Those that spoil tables although their part works. */
-    private static final Set<Code> FINDINGS =
-            Set.of(Code.DEAD_LETTERS, Code.NEEDS_REPAIR, Code.LOST_RECORDS, Code.FAILED_CHECK);
+    private static final Set<Code> FINDINGS = Set.of(
+            Code.DEAD_LETTERS,
+            Code.UNVERIFIED,
+            Code.NEEDS_REPAIR,
+            Code.LOST_RECORDS,
+            Code.LOST_BEGINNING,
+            Code.FAILED_CHECK);
 
     /**
      * @param views as in {@link Stage}
      * @param lost the topics whose tables it finds no more
-     * @param lostByAnySource all topics whose tables are gone from their sources
+     * @param gone all topics whose tables are gone from their sources
+     * @param isWritten whether a part writes a topic. Any other topic is a source itself, and owes no reader its deleted records
      * @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs
      */
     Stage read(
@@ -64,7 +71,8 @@ record StageReader(
             Set<String> outputs,
             Map<String, List<String>> views,
             Set<String> lost,
-            Set<String> lostByAnySource,
+            Set<String> gone,
+            Predicate<String> isWritten,
             @Nullable List<Problem> atEnd) {
         Map<String, Cause> causes = new HashMap<>();
         if (atEnd == null) {
@@ -72,7 +80,7 @@ record StageReader(
                     .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
         }
 
-        Map<String, Set<String>> tables = tables(inputs);
+        Map<String, Set<String>> tables = new HashMap<>(tables(inputs));
         Cause ofAll = atEnd == null ? state(inputs) : null;
         if (hasNeverRun && ofAll != null && ofAll.verdict() == Verdict.STOPPED) {
             outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
@@ -80,15 +88,19 @@ record StageReader(
         for (Problem found : atEnd == null ? findings() : atEnd) {
             Cause cause = causeOf(found);
             String subject = found.subject() == null ? "" : found.subject().name();
+            if ((found.code() == Code.LOST_BEGINNING && !isWritten.test(subject))
+                    || (found.code() == Code.UNVERIFIED && atEnd != null)) {
+                continue;
+            }
             // The job of the checks has one view for all of them.
             List<String> readers = tables.isEmpty() ? viewsThatRead(subject, views) : List.of();
-            boolean isOfFormerTable = details.type() == ConnectorType.SINK && lostByAnySource.contains(subject);
+            boolean isOfFormerTable = details.type() == ConnectorType.SINK && gone.contains(subject);
             if (tables.containsKey(subject) || outputs.contains(subject)) {
-                causes.put(subject, cause);
+                causes.merge(subject, cause, Cause::worse);
             } else if (!readers.isEmpty()) {
-                readers.forEach(view -> causes.put(view, cause));
-            } else if (!isOfFormerTable && (ofAll == null || Cause.WORST_FIRST.compare(cause, ofAll) < 0)) {
-                ofAll = cause;
+                readers.forEach(view -> causes.merge(view, cause, Cause::worse));
+            } else if (!isOfFormerTable) {
+                ofAll = ofAll == null ? cause : ofAll.worse(cause);
             }
         }
         lost.forEach(topic -> causes.put(
@@ -99,6 +111,20 @@ record StageReader(
                         "finds no table for " + topic + "; restore it, or take it out of its sink")));
         Map<String, Long> rows = new HashMap<>();
         details.tasks().forEach(task -> rows.putAll(task.activity().rows()));
+        // The copy of a dropped or renamed table keeps a verdict until the user drops it too.
+        Set<String> frozen = rows.keySet().stream()
+                .filter(topic -> gone.contains(topic) && !inputs.contains(topic))
+                .collect(Collectors.toSet());
+        for (String topic : frozen) {
+            tables.put(topic, Set.of());
+            causes.put(
+                    topic,
+                    cause(
+                            Verdict.STOPPED,
+                            null,
+                            "keeps the last rows of " + topic
+                                    + ", whose table is gone from the source; restore that table, or drop this one"));
+        }
         return new Stage(
                 plan.name(),
                 tables,
@@ -111,6 +137,7 @@ record StageReader(
                 atEnd == null ? times() : Map.of(),
                 topicsIn(Phase.COMPARED).collect(Collectors.toSet()),
                 onlyCompares(),
+                frozen,
                 rows);
     }
 
@@ -157,20 +184,30 @@ record StageReader(
     }
 
     private List<Problem> findings() {
-        return details.connector().activity().problems().stream()
-                .filter(problem -> FINDINGS.contains(problem.code()) && !problem.isWarning())
-                .toList();
+        Stream<Problem> stored = details.connector().activity().problems().stream()
+                .filter(problem -> FINDINGS.contains(problem.code()) && !problem.isWarning());
+        Stream<Problem> standing = details.tasks().stream()
+                .flatMap(task -> task.activity().problems().stream())
+                .filter(problem -> problem.code() == Code.UNCERTAIN_ROWS);
+        return Stream.concat(stored, standing).toList();
     }
 
+    /** The texts of failed checks and of warnings may quote rows. */
     private Cause causeOf(Problem found) {
-        if (found.code() != Code.FAILED_CHECK) {
-            return new Cause(Verdict.INCOMPLETE, plan.name(), found.code(), found.toString());
-        }
-        // Its text has rows.
-        return cause(
-                Verdict.FAILING,
-                found.code(),
-                found.subject() == null ? "has results that can't be read" : "has found rows");
+        return switch (found.code()) {
+            case FAILED_CHECK ->
+                cause(
+                        Verdict.FAILING,
+                        found.code(),
+                        found.subject() == null ? "has results that can't be read" : "has found rows");
+            case UNCERTAIN_ROWS ->
+                cause(
+                        Verdict.INCOMPLETE,
+                        found.code(),
+                        "may have missed rows or values; see millrace describe " + plan.name());
+            case UNVERIFIED -> cause(Verdict.LOADING, null, "has yet to look for outdated rows in its target");
+            default -> new Cause(Verdict.INCOMPLETE, plan.name(), found.code(), found.toString());
+        };
     }
 
     private @Nullable Cause state(Set<String> inputs) {

@@ -89,7 +89,10 @@ public final class TableWatch implements AutoCloseable {
                 }
             }
         }
-        running.storage().activities().onFreshness(bySink);
+        running.storage()
+                .activities()
+                .onFreshness(
+                        bySink, running.storage().plan().image().connectors().keySet());
     }
 
     private List<Deployment> reload(RunningWorker running, long nowMs) {

@@ -3,6 +3,7 @@ package dev.millrace.pipeline.verdict;
 import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,10 @@ final class Upstream {
         lineage.add(table);
         inputs.forEach(this::addWritersOf);
         add(last, table);
-        if (writers.containsKey(table)) { // A check is no topic.
+        if (last.frozen().contains(table)) {
+            hasTime = false;
+            asOf = 0;
+        } else if (writers.containsKey(table)) { // A check is no topic.
             positionsOf(last, table).forEach(this::addWrittenPosition);
         }
     }
@@ -68,9 +72,42 @@ final class Upstream {
         if ((isLoaded || isStopped) && asOf < staleBeforeMs && (cause == null || cause.code() == null)) {
             cause = stale(cause);
         }
+        String compared = comparedInJoin();
+        if (compared != null) {
+            cause = torn(cause, compared);
+        }
         boolean showsState = isLoaded || (isStopped && hasWrittenPosition);
         return TableVerdict.of(
                 last.name(), table, cause, showsState ? asOf : null, last.rows().get(table));
+    }
+
+    /** Returns a table in the lineage that its mirror compares at another time than it reads a further one; null without such a table. */
+    private @Nullable String comparedInJoin() {
+        return lineage.stream()
+                .filter(topic -> writersOf(topic).stream()
+                        .anyMatch(mirror -> mirror.compared().contains(topic)
+                                && !mirror.onlyCompares()
+                                && lineage.stream()
+                                                .filter(mirror.outputs()::contains)
+                                                .count()
+                                        > 1))
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private Cause torn(@Nullable Cause known, String compared) {
+        String reason = compared + " is compared, while the other tables follow the log";
+        if (known == null) {
+            return new Cause(
+                    Verdict.BEHIND,
+                    writersOf(compared).get(0).name(),
+                    null,
+                    reason + ", so " + table + " may show a part of a transaction");
+        }
+        return known.verdict() == Verdict.FAILING
+                ? new Cause(
+                        known.verdict(), known.part(), known.code(), known.text() + ", perhaps only because " + reason)
+                : known;
     }
 
     private Cause stale(@Nullable Cause known) {

@@ -176,7 +176,18 @@ public final class Verdicts {
                         isLoading,
                         hasNeverRun,
                         nowMs)
-                .read(inputs, outputs, ViewInputs.of(plan.config()), wanted(lostBy(part)), lost, atEnd.get(name));
+                .read(
+                        inputs,
+                        outputs,
+                        ViewInputs.of(plan.config()),
+                        wanted(lostBy(part)),
+                        lost,
+                        this::isWritten,
+                        atEnd.get(name));
+    }
+
+    private boolean isWritten(String topic) {
+        return parts.values().stream().anyMatch(part -> part.writes(topic));
     }
 
     /** Returns those of the topics that a sink names. A job fails by itself for a lost input. */

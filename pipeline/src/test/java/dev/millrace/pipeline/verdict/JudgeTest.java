@@ -20,6 +20,7 @@ class JudgeTest {
     private final Map<String, Map<String, SourceTime>> positions = new HashMap<>();
     private Map<String, List<String>> views = Map.of();
     private Set<String> compared = Set.of();
+    private Set<String> frozen = Set.of();
     private long nowMs = 100;
     private long staleBeforeMs;
     private Map<String, Set<String>> checks = Map.of();
@@ -41,6 +42,7 @@ class JudgeTest {
                 positions.getOrDefault(name, Map.of()),
                 name.equals("mirror") ? compared : Set.of(),
                 name.equals("mirror") && compared.equals(outputs),
+                name.equals("sink") ? frozen : Set.of(),
                 Map.of("view", 537L));
     }
 
@@ -223,5 +225,32 @@ class JudgeTest {
                         "check x failing by job!", "a current", "b current", "check y current", "view current");
         give("mirror", Verdict.LOADING, null);
         assertThat(judge().trouble()).isFalse();
+    }
+
+    @Test
+    void a_view_that_joins_a_compared_table_with_a_logged_one_says_that_it_may_be_torn() {
+        compared = Set.of("b");
+        assertThat(tables()).containsExactly("a current", "b current", "view current");
+        inputsOfJob = Set.of("a", "b");
+        assertThat(tables()).containsExactly("view behind by mirror", "a current", "b current");
+        assertThat(judge().tables().get(0).cause().text())
+                .contains("b is compared", "view may show a part of a transaction");
+    }
+
+    @Test
+    void a_mirror_without_a_log_compares_all_tables_in_one_state() {
+        compared = Set.of("a", "b");
+        inputsOfJob = Set.of("a", "b");
+        assertThat(tables()).containsExactly("a current", "b current", "view current");
+    }
+
+    @Test
+    void the_copy_of_a_lost_table_has_no_time_and_is_stale_under_any_limit() {
+        frozen = Set.of("b");
+        ofTopics.put("sink", Map.of("b", new Cause(Verdict.STOPPED, "sink", null, "")));
+        assertThat(tables()).containsExactly("b stopped by sink", "a current", "view current");
+        assertThat(judge().tables().get(0).asOf()).isNull();
+        staleBeforeMs = 1;
+        assertThat(tables()).containsExactly("b stopped by sink!", "a current", "view current");
     }
 }

@@ -30,16 +30,17 @@ class StageReaderTest {
     private Trouble trouble;
     private MirrorFigures mirror;
     private SourceTime position;
+    private List<StatusDetails.Part> tasks = List.of();
 
     private Stage read(ConnectorType type, Problem... findings) {
         var plan = new ConnectorPlan("part", Map.of(), 0, target, List.of(), 0, null, null, false);
         var connector =
                 new StatusDetails.Part(null, RunState.RUNNING, "", null, Activity.ofProblems(List.of(findings)));
-        var details = new StatusDetails("part", type, true, connector, List.of(), null, trouble);
+        var details = new StatusDetails("part", type, true, connector, tasks, null, trouble);
         Map<String, List<String>> views = type == ConnectorType.JOB ? VIEWS : Map.of();
         Set<String> inputs = type == ConnectorType.SOURCE ? Set.of() : Set.of("orders", "customers");
         return new StageReader(plan, details, mirror, position, Map.of(), false, hasNeverRun, NOW_MS)
-                .read(inputs, views.keySet(), views, Set.of(), gone, null);
+                .read(inputs, views.keySet(), views, Set.of(), gone, topic -> topic.equals("orders"), null);
     }
 
     private static Problem about(String table, Code code) {
@@ -104,5 +105,36 @@ class StageReaderTest {
 
         assertThat(source.causes()).containsOnlyKeys("notes");
         assertThat(source.asOf()).isEqualTo(30_000);
+    }
+
+    @Test
+    void a_lost_beginning_spoils_a_table_only_if_a_part_has_written_those_records() {
+        Stage sink =
+                read(ConnectorType.SINK, about("orders", Code.LOST_BEGINNING), about("customers", Code.LOST_BEGINNING));
+        assertThat(sink.cause()).isNull();
+        assertThat(sink.causes()).containsOnlyKeys("orders");
+        assertThat(sink.causes().get("orders").verdict()).isEqualTo(Verdict.INCOMPLETE);
+    }
+
+    @Test
+    void an_unverified_table_is_loading_unless_it_is_known_to_differ() {
+        Stage sink = read(
+                ConnectorType.SINK,
+                about("orders", Code.NEEDS_REPAIR),
+                about("orders", Code.UNVERIFIED),
+                about("customers", Code.UNVERIFIED));
+        assertThat(sink.causes().get("orders").code()).isEqualTo(Code.NEEDS_REPAIR);
+        assertThat(sink.causes().get("customers").verdict()).isEqualTo(Verdict.LOADING);
+        assertThat(sink.causes().get("customers").code()).isNull();
+    }
+
+    @Test
+    void a_source_that_may_miss_rows_is_incomplete_and_its_warning_is_not_quoted() {
+        Problem warning =
+                Code.UNCERTAIN_ROWS.of("an answer has the text {}", "secret").asWarning();
+        tasks = List.of(new StatusDetails.Part(0, RunState.RUNNING, "", null, Activity.ofProblems(List.of(warning))));
+        Cause cause = read(ConnectorType.SOURCE).cause();
+        assertThat(cause.verdict()).isEqualTo(Verdict.INCOMPLETE);
+        assertThat(cause.text()).contains("millrace describe part").doesNotContain("secret");
     }
 }

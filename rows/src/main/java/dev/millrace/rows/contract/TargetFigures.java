@@ -1,12 +1,14 @@
 package dev.millrace.rows.contract;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of target tables that a worker and a sink task tell each other, by topic. Thread-safe. */
 public final class TargetFigures {
     private volatile @Nullable Map<String, Long> freshness;
+    private volatile Set<String> connectors = Set.of();
     private volatile Map<String, Long> rows = Map.of();
     private volatile LongSupplier gatheringMs = () -> 0;
 
@@ -21,6 +23,15 @@ public final class TargetFigures {
 
     public void setFreshness(@Nullable Map<String, Long> times) {
         freshness = times;
+    }
+
+    /** Returns the names of all connectors that exist on the workers. */
+    public Set<String> connectors() {
+        return connectors;
+    }
+
+    public void setConnectors(Set<String> names) {
+        connectors = names;
     }
 
     public Map<String, Long> rows() {

@@ -1,10 +1,8 @@
 package dev.millrace.streams.process;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.TopicPartition;
 
@@ -50,19 +48,15 @@ public final class InputGaps {
         return Collections.unmodifiableMap(lost);
     }
 
-    /** Returns a line for each of the other gaps, with its remedy. */
-    public List<String> warnings() {
-        List<String> lines = new ArrayList<>();
-        beginnings.forEach((topic, starts) -> lines.add(String.format(
-                Locale.ROOT,
-                "The input has lost its beginning: up to %,d records of %s were deleted before this job began; reload their source",
-                starts.values().stream().mapToLong(Long::longValue).sum(),
-                topic)));
-        if (hasStateWithoutOffsets) {
-            lines.add(
-                    "The job has kept its state, but its offsets were reset or have expired, so it may count records twice:"
-                            + " recompute it or, outside a pipeline, give it another application.id");
-        }
-        return lines;
+    /** Returns the number of records that were gone before the application's first position, by topic. */
+    public Map<String, Long> lostBeginnings() {
+        Map<String, Long> records = new TreeMap<>();
+        beginnings.forEach((topic, starts) -> starts.values().forEach(start -> records.merge(topic, start, Long::sum)));
+        return records;
+    }
+
+    /** Returns whether the application may count records twice, since it has kept its state but not its offsets. */
+    public boolean hasStateWithoutOffsets() {
+        return hasStateWithoutOffsets;
     }
 }

@@ -62,13 +62,13 @@ class OffsetResetTest {
     @Test
     void a_new_job_says_that_its_input_lacks_its_beginning() {
         by("earliest").apply(new NoOffsetForPartitionException(PARTITION));
-        assertThat(gaps.warnings()).singleElement().asString().contains("lost its beginning: up to 5 records of in ");
+        assertThat(gaps.lostBeginnings()).isEqualTo(Map.of("in", 5L));
     }
 
     @Test
     void a_new_job_that_begins_at_the_end_misses_nothing() {
         by("latest").apply(new NoOffsetForPartitionException(PARTITION));
-        assertThat(gaps.warnings()).isEmpty();
+        assertThat(gaps.lostBeginnings()).isEmpty();
         assertThat(gaps.lost()).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -35,6 +37,7 @@ public final class ActivityStore implements StorageLog.Reader {
     private final Map<WorkId, Activity> own = new ConcurrentHashMap<>();
     private final Map<String, List<Problem>> findings = new ConcurrentHashMap<>();
     private volatile Map<String, Map<String, Long>> freshness = Map.of();
+    private volatile Set<String> connectors = Set.of();
 
     /** @param topic null to keep this worker's activity in memory only */
     public ActivityStore(@Nullable String topic) {
@@ -69,12 +72,16 @@ public final class ActivityStore implements StorageLog.Reader {
         findings.compute(connector, (name, old) -> all.isEmpty() ? null : all);
     }
 
-    /** Returns the times of the source's states that a sink's tables show, by topic; null unless the sink belongs to a watched pipeline. */
-    public @Nullable Map<String, Long> freshness(String sink) {
-        return freshness.get(sink);
+    /** Passes the times of the source's states that a sink's tables show to one of its tasks. */
+    public void tellFreshness(String sink, TargetFigures figures) {
+        Map<String, Long> times = freshness.get(sink);
+        figures.setConnectors(connectors);
+        figures.setFreshness(times);
     }
 
-    public void onFreshness(Map<String, Map<String, Long>> bySink) {
+    /** @param existing the names of all connectors */
+    public void onFreshness(Map<String, Map<String, Long>> bySink, Set<String> existing) {
+        connectors = existing;
         freshness = bySink;
     }
 

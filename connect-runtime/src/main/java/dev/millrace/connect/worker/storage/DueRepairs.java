@@ -4,6 +4,7 @@ import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +36,9 @@ public record DueRepairs(WorkerStorage storage) {
                 .distinct()
                 .toList();
         if (after.size() > PROBLEMS_MAX) {
-            after = List.of(Code.NEEDS_REPAIR.of(
-                    "Over {} tables differ from their source; see millrace verify {}", PROBLEMS_MAX, connector));
+            after = List.of(Code.NEEDS_REPAIR
+                    .of("Over {} tables may differ from their source; run {} --repair", PROBLEMS_MAX, Term.VERIFY)
+                    .verifying(connector));
         }
         return after.equals(before)
                 ? CompletableFuture.allOf()

@@ -124,7 +124,7 @@ final class ActivityTracker {
             sample(task, job, trouble == null && task.state() == RunState.RUNNING, nowMs);
             waitsFor = task.waitsFor();
             TargetFigures target = task.counters().target();
-            target.setFreshness(published.freshness(task.plan().name()));
+            published.tellFreshness(task.plan().name(), target);
             rows = target.rows();
             sourceTimes = written.ofTask(task.counters().sourceTimes());
             task.counters().sampleIdleness(nowMs);

@@ -94,6 +94,11 @@ public abstract class PluginThread implements WarningCapture.Owner {
     }
 
     @Override
+    public final void onRaised(Problem warning, Logger log) {
+        WarningCapture.Owner.super.onRaised(warning.verifying(work.id().connector()), log);
+    }
+
+    @Override
     public final void onNoted(Problem note, Logger log) {
         Problem shown = note.hide(KnownSecrets.OF_PROCESS::hide);
         warnings.addNote(work.id().toString(), shown);

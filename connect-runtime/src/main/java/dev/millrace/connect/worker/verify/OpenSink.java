@@ -10,8 +10,10 @@ import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.FormerSettings;
+import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.VerifiableSink;
+import dev.millrace.rows.contract.TargetFigures;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,19 @@ public final class OpenSink implements AutoCloseable {
             return plugin.newInstance(Connector.class) instanceof VerifiableSink connector
                     ? Optional.of(new OpenSink(worker, name, worker.secrets().resolve(stored), plugin, connector))
                     : Optional.empty();
+        }
+    }
+
+    /** Has a sink write the times that {@link ActivityStore#onFreshness} has got, while its tasks may be stopped. */
+    public static void writeFreshness(RunningWorker worker, String name, Map<String, String> stored) {
+        Plugin plugin = worker.plugins().connector(stored);
+        try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
+            if (plugin.newInstance(Connector.class) instanceof VerifiableSink connector) {
+                var figures = new TargetFigures();
+                worker.storage().activities().tellFreshness(name, figures);
+                connector.writeFreshness(
+                        FormerSettings.renamed(plugin, worker.secrets().resolve(stored)), figures);
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSink;
+import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collections;
 import java.util.List;
@@ -104,5 +105,12 @@ public class JdbcSinkConnector extends SinkConnector implements TableSink, Table
     public SinkTarget openTarget(Map<String, String> settings) {
         var target = new JdbcTarget(translation.apply(settings));
         return History.isEnabled(settings) ? new HistoryTarget(target) : target;
+    }
+
+    @Override
+    public void writeFreshness(Map<String, String> settings, TargetFigures figures) {
+        try (var target = new JdbcTarget(translation.apply(settings))) {
+            target.writeFreshness(figures);
+        }
     }
 }

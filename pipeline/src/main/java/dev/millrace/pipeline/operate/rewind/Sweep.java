@@ -1,32 +1,28 @@
 package dev.millrace.pipeline.operate.rewind;
 
-import dev.millrace.connect.health.MirrorFigures;
-import dev.millrace.connect.plan.ConnectorPlan;
-import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.storage.DueRepairs;
+import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
-import dev.millrace.pipeline.operate.Suspension;
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.FormerRows;
-import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.DataException;
 
@@ -39,26 +35,36 @@ import org.apache.kafka.connect.errors.DataException;
  *
  * @param out takes a line for each table that has lost or kept former rows
  */
-record Sweep(OperationContext context, String connector, Consumer<String> out) {
+record Sweep(OperationContext context, String connector, Consumer<Problem> out) {
 
-    void run() throws InterruptedException {
+    enum Result {
+        /** The sink knows of no former rows. */
+        NO_ROWS,
+        /** The pipeline has yet to catch up. */
+        TOO_EARLY,
+        /** All former rows have come again, are deleted, or have a due repair. */
+        SWEPT
+    }
+
+    private static final String NOT_WRITTEN = "the sink does not write it any more";
+
+    Result run() throws InterruptedException {
         ConnectWorker worker = context.worker();
-        if (!works(connector)) {
-            return;
-        }
         try (OpenSink sink = OpenSink.of(worker.worker(), connector, worker.config(connector))
                         .orElseThrow();
                 ContextClassLoader ignored = sink.enter()) {
             DeployedPipeline pipeline = DeployedPipeline.of(worker, connector);
-            DeployedPart part = pipeline.all().stream()
-                    .filter(each -> each.connector().equals(connector))
-                    .findFirst()
-                    .orElseThrow();
+            DeployedPart part = pipeline.part(connector);
             var input = InputIdentity.of(worker.worker(), part, pipeline.upstream(part));
             sink.target().noteInput(input.topicIds(), input.checksum());
-            if (!sink.target().formerRows().isEmpty() && awaitInput(pipeline, part)) {
-                sweep(sink, DeployedPipeline.of(worker, connector), input); // The wait may have added topics.
+            if (sink.target().formerRows().isEmpty()) {
+                return Result.NO_ROWS;
             }
+            if (!new SinkInput(context, connector).awaitWritten()) {
+                return Result.TOO_EARLY;
+            }
+            sweep(sink, DeployedPipeline.of(worker, connector), input); // The wait may have added topics.
+            return Result.SWEPT;
         }
     }
 
@@ -68,19 +74,18 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
         List<FormerRows> missing = new ArrayList<>();
         Map<FormerRows, String> staying = new LinkedHashMap<>();
         for (FormerRows rows : sink.target().formerRows()) {
-            if (topics.tablesOf(rows.topic()).isEmpty()) {
-                staying.put(rows, "they do not come only from mirrors that see all rows");
-                continue;
-            }
-            if (rows.hasOtherInput(input.checksum())) {
-                staying.put(rows, "they were read with another address, filter or query");
-                continue;
-            }
-            mirrored.add(rows);
             keepPresentRows(sink, rows).ifPresent(reason -> staying.put(rows, reason));
-            // A restored topic has its old id, which proves that the rows are its own.
-            if (rows.areMostlyMissing() && !input.topicIds().contains(rows.topicId())) {
-                missing.add(rows);
+            boolean areMostlyMissing = rows.areMostlyMissing();
+            if (topics.tablesOf(rows.topic()).isEmpty()) {
+                staying.putIfAbsent(rows, "they do not come only from mirrors that see all rows");
+            } else if (rows.hasOtherInput(input.checksum())) {
+                staying.putIfAbsent(rows, "they were read with another address, filter or query");
+            } else {
+                mirrored.add(rows);
+                // A restored topic has its old id, which proves that the rows are its own.
+                if (areMostlyMissing && !input.topicIds().contains(rows.topicId())) {
+                    missing.add(rows);
+                }
             }
         }
         // One change can replace all rows of a view, so its tables decide for it.
@@ -88,18 +93,16 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
                 .filter(rows -> !topics.isViewOf(rows.topic(), mirrored))
                 .findFirst();
         if (foreign.isPresent()) {
-            out.accept("warning: " + connector + " keeps the rows of an earlier run or server, since most of those in "
-                    + foreign.get().table() + " have not come again: unless they are of another source,"
-                    + " remove them with millrace verify --repair");
+            String reason =
+                    "most of those in " + foreign.get().table() + " have not come again, and may be of another source";
+            mirrored.forEach(rows -> staying.putIfAbsent(rows, reason));
             // The evidence goes last, so that a sweep after a kill decides the same.
-            Stream.concat(staying.keySet().stream(), mirrored.stream())
-                    .sorted(Comparator.comparing(foreign.get()::equals))
-                    .forEach(FormerRows::forget);
+            staying.put(foreign.get(), Objects.requireNonNull(staying.remove(foreign.get())));
         } else {
             mirrored.removeAll(staying.keySet());
             removeAll(mirrored);
-            staying.forEach(this::giveUp);
         }
+        staying.forEach(this::giveUp);
     }
 
     private void removeAll(List<FormerRows> tables) {
@@ -111,39 +114,6 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
             List.copyOf(staying.keySet()).forEach(rows -> remove(rows, staying));
         }
         staying.forEach(this::giveUp);
-    }
-
-    /** Returns whether the sink has written all rows that its mirrors had. */
-    private boolean awaitInput(DeployedPipeline pipeline, DeployedPart sink) throws InterruptedException {
-        List<DeployedPart> upstream = pipeline.upstream(sink);
-        if (!upstream.stream().allMatch(part -> works(part.connector()) && !isLoading(part))) {
-            return false;
-        }
-        List<DeployedPart> jobs = upstream.stream()
-                .filter(part -> part.type() == ConnectorType.JOB)
-                .toList();
-        var extent = new Extent(pipeline, List.of(), jobs, List.of(sink), Set.of());
-        return CatchUp.await(context, new Suspension(context.worker(), "reload " + pipeline.name()), extent)
-                .isEmpty();
-    }
-
-    private boolean works(String part) {
-        RunningWorker worker = context.worker().worker();
-        ConnectorPlan plan = worker.storage().plan().image().connector(part);
-        return plan != null
-                && plan.target() == TargetState.RUNNING
-                && worker.statuses().trouble(plan) == null;
-    }
-
-    private boolean isLoading(DeployedPart part) {
-        if (!context.isLive() || !Mirror.isEnabled(part.config())) {
-            return false;
-        }
-        RunningWorker worker = context.worker().worker();
-        MirrorFigures mirror = worker.statuses().mirror(part.connector());
-        return mirror == null
-                || !mirror.allAre(Phase.FOLLOWING, Phase.COMPARED)
-                || !worker.startOrder().behind(List.of(part.connector())).isEmpty();
     }
 
     /** Exempts the rows that the topic has. Returns a reason if the others must stay too. */
@@ -172,14 +142,14 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
                     .map(sink.target()::table)
                     .ifPresent(tables::add);
         }
-        return tables.contains(rows.table()) ? Optional.empty() : Optional.of("the sink does not write it any more");
+        return tables.contains(rows.table()) ? Optional.empty() : Optional.of(NOT_WRITTEN);
     }
 
     private void remove(FormerRows rows, Map<FormerRows, String> staying) {
         FormerRows.Removal removal = rows.remove();
         if (removal.rows() > 0) {
-            out.accept("deleted " + Plural.of(removal.rows(), "row") + " of an earlier run or server from "
-                    + rows.table());
+            out.accept(Code.OTHER.of(
+                    "deleted {} of an earlier run or server from {}", Plural.of(removal.rows(), "row"), rows.table()));
         }
         if (removal.reasonToStay() == null) {
             staying.remove(rows);
@@ -189,9 +159,23 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
         }
     }
 
+    /** The repair is stored before the evidence for it is forgotten. */
     private void giveUp(FormerRows rows, String reason) {
-        out.accept("warning: " + rows.table() + " may keep rows of an earlier run or server, since " + reason
-                + ": millrace verify finds them, and --repair removes them, with those of other writers");
+        if (rows.areAnyMissing()) {
+            Problem due = Code.NEEDS_REPAIR
+                    .of(
+                            "{} may keep rows of an earlier run or server, since {}; {} --repair removes them, with those of other writers",
+                            Term.table(rows.topic()).as(rows.table()),
+                            reason,
+                            Term.VERIFY)
+                    .verifying(connector);
+            out.accept(due.asWarning());
+            if (!reason.equals(NOT_WRITTEN)) {
+                Futures.get(
+                        new DueRepairs(context.worker().writable()).update(connector, ended -> false, List.of(due)),
+                        "store the due repairs of " + connector);
+            }
+        }
         rows.forget();
     }
 }

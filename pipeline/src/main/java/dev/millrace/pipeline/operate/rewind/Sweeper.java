@@ -7,6 +7,8 @@ import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.Lasting;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -14,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats the {@link Sweep} of each sink, on the first worker of a group. Rounds are frequent after a start, a rollout or a mirror's load. They are
+ * Repeats the {@link Sweep} of each sink and settles its {@link Doubts}, on the first worker of a group. Rounds are frequent after a start, a rollout or a mirror's load. They are
  * rare at other times, also during a load, which a sink commits only at its end.
  */
 public final class Sweeper implements AutoCloseable {
@@ -36,18 +38,18 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private final ConnectWorker worker;
-    private final Consumer<String> out;
+    private final Consumer<Problem> out;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param out takes the lines for the user */
-    public Sweeper(ConnectWorker worker, Consumer<String> out) {
+    public Sweeper(ConnectWorker worker, Consumer<Problem> out) {
         this.worker = worker;
         this.out = out;
     }
 
     /** Starts for a server, whose log takes the lines. */
     public static Sweeper start(ConnectWorker worker) {
-        var sweeper = new Sweeper(worker, LOG::warn);
+        var sweeper = new Sweeper(worker, line -> LOG.warn("{}", line));
         sweeper.start();
         return sweeper;
     }
@@ -74,7 +76,8 @@ public final class Sweeper implements AutoCloseable {
                 changedTick = isLoading || latest != version ? tick : changedTick;
                 version = latest;
                 boolean followsChange = !isLoading && tick - changedTick < TICKS_PER_ROUND_MAX;
-                if (running.isFirst() && (followsChange || tick % TICKS_PER_ROUND_MAX == 0)) {
+                if (running.isFirst()
+                        && (followsChange || (!isLoading && hasDoubts()) || tick % TICKS_PER_ROUND_MAX == 0)) {
                     round(true);
                 }
             }
@@ -83,6 +86,11 @@ public final class Sweeper implements AutoCloseable {
         } catch (RequestRefusedException stopping) {
             LOG.debug("Sweeps end with their worker: reason={}", stopping.getMessage());
         }
+    }
+
+    private boolean hasDoubts() {
+        return worker.connectors().stream()
+                .anyMatch(name -> !Doubts.of(worker, name).open().isEmpty());
     }
 
     private static boolean isAnyMirrorLoading(RunningWorker running) {
@@ -95,16 +103,30 @@ public final class Sweeper implements AutoCloseable {
     private void round(boolean isLive) throws InterruptedException {
         for (String name : worker.connectors()) {
             try {
-                if (Boolean.parseBoolean(worker.config(name).get(FormerRows.SETTING))) {
-                    new Sweep(new Context(worker, isLive, closed), name, out).run();
-                }
+                sweep(new Context(worker, isLive, closed), name);
             } catch (RuntimeException e) {
                 String error = worker.worker().secrets().hide(e.toString());
                 LOG.warn("Former rows are not checked, will try again: connector={} error={}", name, error);
                 if (!isLive) {
-                    out.accept("warning: the target of " + name + " may keep rows of an earlier run: run again");
+                    out.accept(Code.INCOMPLETE_TARGET
+                            .of("the target of {} may keep rows of an earlier run: run again", name)
+                            .asWarning());
                 }
             }
+        }
+    }
+
+    /** A run that ends leaves its doubts to the user, who has seen their warnings and can add {@code --verify}. */
+    private void sweep(Context context, String name) throws InterruptedException {
+        if (!new SinkInput(context, name).isRead()) {
+            return;
+        }
+        Doubts doubts = Doubts.of(worker, name);
+        String deletes = worker.config(name).get(FormerRows.SETTING);
+        Sweep.Result result =
+                Boolean.parseBoolean(deletes) ? new Sweep(context, name, out).run() : Sweep.Result.NO_ROWS;
+        if (result != Sweep.Result.TOO_EARLY && context.isLive()) {
+            doubts.settle(context, result == Sweep.Result.NO_ROWS && !"false".equalsIgnoreCase(deletes));
         }
     }
 

@@ -80,6 +80,13 @@ final class Inspection implements AutoCloseable {
         }
     }
 
+    SinkCheck sink(String connector) {
+        return sinks.stream()
+                .filter(sink -> sink.part.connector().equals(connector))
+                .findFirst()
+                .orElseThrow();
+    }
+
     List<Findings> compare() throws InterruptedException {
         read(sinks, sink -> sink.checksums, sink -> {});
         requireTables();

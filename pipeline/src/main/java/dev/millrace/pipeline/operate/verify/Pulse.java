@@ -11,8 +11,11 @@ final class Pulse {
     static final class CancelledException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
+        final InterruptedException interruption;
+
         CancelledException(InterruptedException cause) {
             super(cause);
+            this.interruption = cause;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.operate.verify;
 
 import static dev.millrace.pipeline.verdict.Verdict.FAILING;
 import static dev.millrace.pipeline.verdict.Verdict.INCOMPLETE;
+import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.storage.DueRepairs;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +39,7 @@ record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean is
                 .filter(table -> !exceedsLetters || table.verdict() != INCOMPLETE)
                 .map(TableVerdict::name)
                 .collect(Collectors.toSet());
-        update(sink.findings, sink.compared(), explained, "verify " + part + " --repair");
+        update(sink.findings, sink.compared(), explained, repairOf(part), topic -> !sink.fromTopics.contains(topic));
     }
 
     /** For the topics of a job or source. */
@@ -47,7 +49,17 @@ record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean is
                 findings,
                 topics.stream().collect(Collectors.toMap(topic -> topic, Set::of)),
                 explained().findAny().isPresent() ? topics : Set.of(),
-                findings.remedy());
+                findings.remedy(),
+                topic -> false);
+    }
+
+    static String repairOf(String sink) {
+        return "verify " + sink + " --repair";
+    }
+
+    static Problem differenceIn(String topic, String remedy) {
+        return Code.NEEDS_REPAIR.of(
+                "A verification has found differences in {}; run millrace {}", Term.table(topic), remedy);
     }
 
     private Stream<TableVerdict> explained() {
@@ -58,8 +70,13 @@ record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean is
                         && table.cause().code() != Code.NEEDS_REPAIR);
     }
 
+    /** @param hasReadSource whether a topic's rows were compared with their source. Any other comparison lacks the records that a topic has lost */
     private void update(
-            Findings findings, Map<String, Set<String>> tablesByTopic, Set<String> explained, String remedy) {
+            Findings findings,
+            Map<String, Set<String>> tablesByTopic,
+            Set<String> explained,
+            String remedy,
+            Predicate<String> hasReadSource) {
         if (findings.hasFailed()) {
             return;
         }
@@ -69,14 +86,15 @@ record RepairMarks(RunningWorker worker, List<TableVerdict> verdicts, boolean is
             if (tables.stream().noneMatch(findings::differs)) {
                 equal.add(topic);
             } else if (!findings.hasBacklog() && !explained.contains(topic)) {
-                due.add(Code.NEEDS_REPAIR.of(
-                        "A verification has found differences in {}; run millrace {}", Term.table(topic), remedy));
+                due.add(differenceIn(topic, remedy));
             }
         });
         boolean endsAll = isWhole && findings.wrong() == 0;
+        Predicate<Problem> hasEnded = problem -> (endsAll || DueRepairs.isAbout(problem, equal))
+                && (!problem.code().isLoss()
+                        || hasReadSource.test(requireNonNull(problem.subject()).name()));
         Futures.get(
-                new DueRepairs(worker.storage())
-                        .update(findings.part, problem -> endsAll || DueRepairs.isAbout(problem, equal), due),
+                new DueRepairs(worker.storage()).update(findings.part, hasEnded, due),
                 "store the due repairs of " + findings.part);
     }
 }

@@ -6,7 +6,6 @@ import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Compares the targets of a pipeline with its sources, and repairs them if asked. */
@@ -26,7 +25,7 @@ public final class Verify implements Operation {
                 return request.action() == OperationRequest.Action.REPAIR ? verdict.asPlan() : verdict.report();
             }
         } catch (Pulse.CancelledException e) {
-            throw (InterruptedException) Objects.requireNonNull(e.getCause());
+            throw e.interruption;
         }
     }
 

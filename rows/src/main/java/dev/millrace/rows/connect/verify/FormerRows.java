@@ -24,6 +24,11 @@ public interface FormerRows {
     /** Exempts a row that the present topic has. */
     void keep(TargetRow row);
 
+    /** Returns whether a row is not exempted, or may not be. */
+    default boolean areAnyMissing() {
+        return true;
+    }
+
     /** Returns whether more than half of the rows are not exempted. */
     boolean areMostlyMissing();
 

@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect.verify;
 
+import dev.millrace.rows.contract.TargetFigures;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -21,4 +22,11 @@ public interface VerifiableSink {
     default List<String> endTopics(Map<String, String> settings, Consumer<Predicate<SinkRecord>> records) {
         return List.of();
     }
+
+    /**
+     * Tells the target's readers how fresh its tables are, at the end of a run.
+     *
+     * @param figures has the {@linkplain TargetFigures#freshness times} and the {@linkplain TargetFigures#connectors connectors}
+     */
+    default void writeFreshness(Map<String, String> settings, TargetFigures figures) {}
 }

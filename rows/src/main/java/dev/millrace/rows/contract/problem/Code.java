@@ -26,8 +26,11 @@ public enum Code {
     LEFT_OUT,
     STALE_OFFSETS,
     INCOMPLETE_TARGET,
+    UNCERTAIN_ROWS,
+    UNVERIFIED,
     NEEDS_REPAIR,
     LOST_RECORDS,
+    LOST_BEGINNING,
     FAILED_CHECK,
     STALE,
     HELD_BACK,
@@ -43,9 +46,14 @@ public enum Code {
         return this == UNREACHABLE || this == STALLED || this == SUSPENDED || this == BUSY;
     }
 
-    /** Returns whether such a problem leaves a target wrong after its task has ended. */
+    /** Returns whether such a problem may leave a target wrong after its task has ended. */
     public boolean outlastsTask() {
-        return this == NEEDS_REPAIR || this == LOST_RECORDS;
+        return this == UNVERIFIED || this == NEEDS_REPAIR || isLoss();
+    }
+
+    /** Returns whether records were deleted from a topic before a job or sink had read them. */
+    public boolean isLoss() {
+        return this == LOST_RECORDS || this == LOST_BEGINNING;
     }
 
     /** Returns its section, as {@code millrace docs} takes it. */

@@ -76,6 +76,13 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         return withText(text.within(change.apply(toString())));
     }
 
+    /** Completes each {@link Term#VERIFY} with the command's arguments, such as the name of a connector. */
+    public Problem verifying(String arguments) {
+        return withText(text.terms().stream()
+                .map(term -> term.kind() == Term.Kind.VERIFY ? term.as(Term.VERIFY + " " + arguments) : term)
+                .toArray());
+    }
+
     /** Like {@link #edit}, and drops a subject that has a secret. */
     public Problem hide(UnaryOperator<String> secrets) {
         boolean isSafe = subject == null || secrets.apply(subject.text()).equals(subject.text());

@@ -23,6 +23,9 @@ public record Term(
     public static final Term START_AGAIN =
             of(Kind.START_AGAIN, "reset the connector's offsets (in a run or copy, with --fresh)", "");
 
+    /** The worker adds the name of the connector that warns; see {@link Problem#verifying}. */
+    public static final Term VERIFY = of(Kind.VERIFY, "millrace verify", "");
+
     public enum Kind {
         WORDS,
         /** The punctuation before a remedy. The first one ends the cause. */
@@ -59,6 +62,8 @@ public record Term(
         /** The advice to rename a sink, which then starts with new offsets and keeps its rows. */
         RENAME,
         CORRECT_ROW,
+        /** The command that verifies a connector's targets. Its options may follow. */
+        VERIFY,
         /** Advice that needs a pipeline file. */
         FILE_ADVICE,
         /** Advice that needs a command line. */

@@ -212,7 +212,10 @@ record RunSession(
                 : BrokerAccess.of(server.bootstrapServers());
         try (Admin admin = admin(brokers);
                 Expiry ignored = Expiry.start(worker, graph);
-                var sweeper = new Sweeper(worker, console::line);
+                var sweeper = new Sweeper(
+                        worker,
+                        found -> console.line((found.isWarning() ? "warning: " : "")
+                                + console.words().apply(found)));
                 var reader = BoundedReader.committed(brokers.config(Map.of()))) {
             var backlog = new Backlog(admin, reader);
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
@@ -240,8 +243,11 @@ record RunSession(
             step.onThrough();
             List<DeadLetters.Count> letters = new DeadLetters(reader).count(graph);
             boolean hasLetters = letters.stream().anyMatch(count -> count.records() > 0);
-            return new Outcome(
-                    true, progress.get(), end.get(), letters, LastVerdicts.atEnd(worker, part.configs(), hasLetters));
+            LastVerdicts verdicts = LastVerdicts.atEnd(worker, part.configs(), hasLetters);
+            if (end.get().stream().noneMatch(Finding::fails)) {
+                verdicts.writeFreshness(worker, startedMs);
+            }
+            return new Outcome(true, progress.get(), end.get(), letters, verdicts);
         } finally {
             warnOfSlots(statuses);
         }

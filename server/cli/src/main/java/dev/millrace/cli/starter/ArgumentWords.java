@@ -48,6 +48,7 @@ record ArgumentWords(Path file, GeneratedPipeline pipeline, String sourceArgumen
             case SET_ASIDE -> pipeline.onlyReads() ? "--from-config " + term.name() + "=" + term.value() : inFile(term);
             case TOLERANCE, SIZE_LIMIT -> inFile(term);
             case FILE_ADVICE -> "";
+            case VERIFY -> "the same copy with --verify";
             default -> term.text();
         };
     }

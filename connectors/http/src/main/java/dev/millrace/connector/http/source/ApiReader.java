@@ -129,11 +129,11 @@ public final class ApiReader {
     /** @param doubt null after a whole listing, which ends an earlier warning */
     private void show(@Nullable Problem doubt) {
         if (doubt == null) {
-            Problem.of(Code.INCOMPLETE_TARGET).withdraw();
+            Problem.of(Code.UNCERTAIN_ROWS).withdraw();
         } else if (config.settings.getBoolean(SourceConfig.NEEDS_WHOLE)) {
             throw doubt.toException(null);
         } else {
-            doubt.withText(config.rows.isMirror() ? "The mirror deletes no row. " : "", doubt)
+            Problem.of(Code.UNCERTAIN_ROWS, config.rows.isMirror() ? "The mirror deletes no row. " : "", doubt)
                     .raise();
         }
     }

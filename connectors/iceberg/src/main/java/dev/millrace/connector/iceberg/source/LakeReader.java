@@ -140,13 +140,13 @@ public final class LakeReader implements ReadAhead.Reader {
         table.schema().idToName().forEach((id, column) -> {
             String formerName = before.findColumnName(id);
             if (formerName == null ? before.findField(column) != null : !formerName.equals(column)) {
-                Code.INCOMPLETE_TARGET.warn(
+                Code.UNCERTAIN_ROWS.warn(
                         "Column {} of table {} {}, so the rows that were read before differ from the table's; {start-again}, or read it as a mirror.",
                         Term.column(column),
                         name,
                         formerName == null ? "was dropped and added again" : "was renamed");
             } else if (formerName == null && table.schema().findField(id).initialDefaultLiteral() != null) {
-                Code.INCOMPLETE_TARGET.warn(
+                Code.UNCERTAIN_ROWS.warn(
                         "The new column {} of table {} has a default, which the rows that were read before lack; {start-again}, or read it as a mirror.",
                         Term.column(column),
                         name);

@@ -70,9 +70,18 @@ final class JdbcFormerRows implements FormerRows {
     }
 
     @Override
+    public boolean areAnyMissing() {
+        return candidates().size() > 0 || hasOverflowed();
+    }
+
+    private boolean hasOverflowed() {
+        return target.query(handle -> Stream.concat(retired.stream(), live(handle).stream())
+                .anyMatch(log -> logs.hasOverflowed(handle, log)));
+    }
+
+    @Override
     public Removal remove() {
-        if (target.query(handle -> Stream.concat(retired.stream(), live(handle).stream())
-                .anyMatch(log -> logs.hasOverflowed(handle, log)))) {
+        if (hasOverflowed()) {
             return new Removal(0, "it has too many keys to keep track of");
         }
         if (candidates().size() == 0) {

@@ -16,6 +16,7 @@ import dev.millrace.rows.connect.verify.Retirement;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
+import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.List;
@@ -232,6 +233,21 @@ public final class JdbcTarget implements SinkTarget {
     @Override
     public void noteInput(Set<String> topicIds, long checksum) {
         Optional.ofNullable(keyLogs()).ifPresent(logs -> logs.noteInput(topicIds, checksum));
+    }
+
+    /** See {@link dev.millrace.rows.connect.verify.VerifiableSink#writeFreshness}. */
+    public void writeFreshness(TargetFigures figures) {
+        Map<String, Long> times = figures.freshness();
+        if (times != null && config.writesFreshness() && config.exactlyOnce()) {
+            Database open = call(Connected::database);
+            var offsets = new SinkOffsets(open, config);
+            open.attempt("the freshness of the tables can't be written: ", () -> {
+                if (offsets.findTable()) {
+                    new FreshnessTable(open, config, offsets)
+                            .update(TableReports.tablesOf(open, times.keySet()), figures, 0);
+                }
+            });
+        }
     }
 
     private @Nullable KeyLogs keyLogs() {

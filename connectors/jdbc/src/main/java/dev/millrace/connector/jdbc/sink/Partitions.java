@@ -370,7 +370,7 @@ final class Partitions {
         SortedSet<Long> vanished = progress.vanished(partition);
         if (!vanished.isEmpty()) {
             stored.forgetWaiting(partition, List.copyOf(vanished));
-            Code.INCOMPLETE_TARGET.warn(
+            Code.UNVERIFIED.warn(
                     "Topic {} partition {} has lost {} records that waited for a foreign key; unless compaction or a filter"
                             + " has removed them, give the topic a longer retention.",
                     Term.table(partition.topic()),

@@ -229,7 +229,11 @@ final class Replacement {
             }
             Optional<String> reasonToKeep = new ForeignValues(database, name).find(List.of());
             if (reasonToKeep.isPresent()) {
-                Code.INCOMPLETE_TARGET.warn("Old rows stay, since {}: millrace verify finds them.", reasonToKeep.get());
+                Code.UNVERIFIED.warn(
+                        "Old rows stay in {}, since {}: {} finds them.",
+                        Term.table(topic).as(name.toString()),
+                        reasonToKeep.get(),
+                        Term.VERIFY);
             } else if (mayRestart && countIfAll(topic, table).isPresent()) {
                 deleteAll(topic, table, transaction);
             } else {

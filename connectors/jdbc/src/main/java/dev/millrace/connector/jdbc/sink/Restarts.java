@@ -143,13 +143,15 @@ final class Restarts {
         if (stale.cause() == StaleMark.Cause.LOST_RECORDS) {
             Code.NEEDS_REPAIR.warn(
                     "The target has records that its topics have lost, as on a restored server, so it may keep rows that the source has deleted;"
-                            + " run millrace verify --repair");
+                            + " run {} --repair",
+                    Term.VERIFY);
         } else if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
             warnedOfOverwriting = true;
-            Code.INCOMPLETE_TARGET.warn(
+            Code.UNVERIFIED.warn(
                     "The target has rows from an earlier run, server or topic. {} and any other new topic are written from"
-                            + " their beginning, so rows that the source has lost meanwhile may stay: millrace verify finds them, and --repair removes them.",
-                    Term.table(stale.partition().topic()));
+                            + " their beginning, so rows that the source has lost meanwhile may stay: {} finds them, and --repair removes them.",
+                    Term.topic(stale.partition().topic()),
+                    Term.VERIFY);
         }
     }
 

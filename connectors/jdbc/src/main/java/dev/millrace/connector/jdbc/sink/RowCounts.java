@@ -103,9 +103,10 @@ final class RowCounts {
         Catalog.Table table = database.catalog().find(name);
         if (table == null || (isEmpty && new KeyIndexes(database).hasKey(table))) {
             topics.forEach(topic -> Code.NEEDS_REPAIR.warn(
-                    "Table {} was {} in the target; millrace verify --repair writes its rows again.",
+                    "Table {} was {} in the target; {} --repair writes its rows again.",
                     Term.table(topic).as(name.toString()),
-                    table == null ? "dropped" : "emptied"));
+                    table == null ? "dropped" : "emptied",
+                    Term.VERIFY));
         }
     }
 

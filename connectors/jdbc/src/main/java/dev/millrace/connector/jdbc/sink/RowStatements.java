@@ -131,7 +131,7 @@ final class RowStatements {
         if (first.deletesByValues()) {
             current = new Sent(table, false);
             if (!deleteByValues(statements, rows) && !isNetted && warned.add(table)) {
-                Code.INCOMPLETE_TARGET.warn(
+                Code.UNVERIFIED.warn(
                         "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
                         database.terms().of(table));
             }

@@ -200,6 +200,18 @@ final class SinkOffsets {
         return new Column(database.catalog().folded(column.name()), column.type(), column.key());
     }
 
+    /** Returns the connectors that have read one of this one's topics, by their ids. Those are of the same cluster. */
+    Set<String> peers() {
+        int idAt = REQUIRED.size() + 1;
+        if (columns.size() <= idAt) {
+            return Set.of();
+        }
+        String query = "SELECT DISTINCT %2$s FROM %1$s WHERE %3$s IN (SELECT %3$s FROM %1$s WHERE %2$s = ?)"
+                .formatted(dialect.quote(table), dialect.quote(columns.get(0)), dialect.quote(columns.get(idAt)));
+        return database.call(
+                handle -> handle.select(query, connector).mapTo(String.class).set());
+    }
+
     private List<String> key() {
         return columns.subList(0, 3);
     }

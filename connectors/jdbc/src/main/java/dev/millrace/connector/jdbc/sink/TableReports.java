@@ -36,21 +36,20 @@ final class TableReports {
         this.figures = figures;
         this.clockMs = clockMs;
         this.counts = new RowCounts(database, offsets, clockMs);
-        this.freshness = config.writesFreshness() ? new FreshnessTable(database, config) : null;
+        this.freshness = config.writesFreshness() ? new FreshnessTable(database, config, offsets) : null;
     }
 
     /** Reports on the tables of these topics. Call it between two transactions. */
     void update(Set<String> ownTopics) {
-        Map<String, Long> asOfMs = figures.freshness();
         long nowMs = clockMs.getAsLong();
-        if (asOfMs == null) {
+        if (figures.freshness() == null) {
             return;
         }
         try {
-            Map<TableName, Set<String>> tables = tablesOf(ownTopics);
+            Map<TableName, Set<String>> tables = tablesOf(database, ownTopics);
             figures.setRows(counts.update(tables));
             if (freshness != null && nowMs >= retryMs) {
-                freshness.update(tables, asOfMs, nowMs);
+                freshness.update(tables, figures, nowMs);
             }
         } catch (JdbiException | ProblemException e) {
             retryMs = nowMs + RETRY_MS;
@@ -61,7 +60,7 @@ final class TableReports {
     }
 
     /** A table that was noted before its creation is also known without its schema. */
-    private Map<TableName, Set<String>> tablesOf(Set<String> ownTopics) {
+    static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
         tables.values().removeIf(topics -> Collections.disjoint(ownTopics, topics));
         if (tables.keySet().stream().anyMatch(table -> table.schema() != null)) {

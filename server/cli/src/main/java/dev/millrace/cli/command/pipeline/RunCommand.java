@@ -3,6 +3,7 @@ package dev.millrace.cli.command.pipeline;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.cli.ShellText;
 import dev.millrace.cli.command.BrokerOptions;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.DeclarationArgument;
@@ -82,7 +83,13 @@ public final class RunCommand extends Command {
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
         try {
-            return run(options(invocation), RunReport::lines, UnaryOperator.identity(), RunStep.NONE, invocation);
+            RunOptions options = options(invocation);
+            String subject = ShellText.word(
+                            options.pipeline().toAbsolutePath().normalize().toString())
+                    + (options.data() == null
+                            ? ""
+                            : " --data " + ShellText.word(options.data().toString()));
+            return run(options, RunReport::lines, problem -> problem.verifying(subject), RunStep.NONE, invocation);
         } catch (RuntimeException e) {
             printFailure(e, invocation);
             throw e;

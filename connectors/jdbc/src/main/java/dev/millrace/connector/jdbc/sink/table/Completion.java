@@ -4,10 +4,12 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.table.Constraint;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ public final class Completion {
     private final Omissions omissions = new Omissions();
 
     private final Sequences sequences;
+    private final Set<TableName> withDeletes = new HashSet<>();
 
     /** A table's constraints that are left, and those that it has got. */
     private record Work(TableNote note, Catalog.Table table, List<Constraint> left, List<Constraint> added) {
@@ -97,9 +100,19 @@ public final class Completion {
         complete(topics, true);
     }
 
-    /** Moves the sequences, since the application may use the tables next. */
+    void onDeletes(TableName table) {
+        withDeletes.add(table);
+    }
+
+    /** Moves the sequences, since the application may use the tables next. Also notes the tables whose last rows the sink has deleted. */
     public void onStop() {
         notes.own().forEach(note -> sequences.catchUp(note, !isComplete));
+        for (TableName table : isComplete ? Set.<TableName>of() : withDeletes) {
+            if (statements.find(table) != null && !statements.hasRows(table)) {
+                notes.own(table)
+                        .forEach(note -> notes.replace(note, note.with(false, note.pending()), nothingElse -> {}));
+            }
+        }
         reportOmissions();
     }
 

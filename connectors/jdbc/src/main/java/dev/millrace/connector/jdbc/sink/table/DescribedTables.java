@@ -123,6 +123,7 @@ public final class DescribedTables {
 
     /** A copy may have become a mirror. The keys of the copy would pass a delete on to rows that have got another parent by now. */
     public void beforeDeletes(TableName table) {
+        completion.onDeletes(table);
         List<String> keys =
                 growth.maker(table) == null ? List.of() : new Suspension(statements, notes).removeKeysTo(table);
         if (!keys.isEmpty()) {
@@ -279,11 +280,12 @@ public final class DescribedTables {
                     former,
                     topic);
         }
-        Code.INCOMPLETE_TARGET.warn(
-                "Table {} keeps the rows of {}, which is no longer read. If {} is their new name, millrace verify finds those that are outdated or double.",
-                table.name(),
+        Code.UNVERIFIED.warn(
+                "Table {} keeps the rows of {}, which is no longer read. If {} is their new name, {} finds those that are outdated or double.",
+                Term.table(topic).as(table.name().toString()),
                 former,
-                topic);
+                topic,
+                Term.VERIFY);
     }
 
     /** Returns whether the user has made a table, so that its columns stay as they are. */
@@ -313,8 +315,9 @@ public final class DescribedTables {
         TableNote old = notes.of(from.wanted());
         if (old != null && (dropped.remove(old.name()) || old.filled()) && statements.find(old.name()) == null) {
             Code.NEEDS_REPAIR.warn(
-                    "Table {} was dropped, and gets only the records that come next; millrace verify --repair adds the earlier ones.",
-                    Term.table(from.topic()).as(table.name().toString()));
+                    "Table {} was dropped, and gets only the records that come next; {} --repair adds the earlier ones.",
+                    Term.table(from.topic()).as(table.name().toString()),
+                    Term.VERIFY);
         }
         List<String> parts = table.name().parts();
         if (parts.size() > from.wanted().parts().size() && !statements.createSchema(parts.get(0))) {

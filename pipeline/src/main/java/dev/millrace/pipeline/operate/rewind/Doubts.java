@@ -1,0 +1,63 @@
+package dev.millrace.pipeline.operate.rewind;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.storage.DueRepairs;
+import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.operate.DeployedPipeline;
+import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.pipeline.operate.verify.DoubtCheck;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A sink's stored problems with the code {@link Code#UNVERIFIED}. Evidence ends each of them, or replaces it by a due repair. One without a
+ * table is about the rows of an earlier run.
+ */
+record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
+
+    static Doubts of(ConnectWorker worker, String connector) {
+        return new Doubts(
+                worker,
+                connector,
+                DueRepairs.of(worker.worker().storage().activities(), connector).stream()
+                        .filter(problem -> problem.code() == Code.UNVERIFIED)
+                        .toList());
+    }
+
+    /**
+     * Verifies the tables in doubt, if the sink has caught up.
+     *
+     * @param checksFormerRows false if a sweep has seen to the rows of an earlier run, or if the user wants to keep them
+     */
+    void settle(OperationContext context, boolean checksFormerRows) throws InterruptedException {
+        Set<String> topics = new HashSet<>();
+        for (Problem doubt : open) {
+            if (doubt.subject() != null) {
+                topics.add(doubt.subject().name());
+            } else if (checksFormerRows) {
+                topics.addAll(topicsWithAllRows());
+            }
+        }
+        if (!open.isEmpty() && (topics.isEmpty() || new SinkInput(context, connector).awaitWritten())) {
+            List<Problem> due = topics.isEmpty() ? List.of() : DoubtCheck.run(context, connector, topics);
+            Futures.get(
+                    new DueRepairs(worker.writable()).update(connector, open::contains, due),
+                    "store the due repairs of " + connector);
+        }
+    }
+
+    /** Returns the inputs from mirrors and queries. The target of any other input rightly keeps the rows that have left its source. */
+    private List<String> topicsWithAllRows() {
+        DeployedPipeline pipeline = DeployedPipeline.of(worker, connector);
+        return pipeline.part(connector).wiring().inputs().stream()
+                .filter(topic -> pipeline.all().stream()
+                        .anyMatch(part -> part.writes(topic)
+                                && (JobConfig.isQuery(part.config()) || Mirror.isEnabled(part.config()))))
+                .toList();
+    }
+}
