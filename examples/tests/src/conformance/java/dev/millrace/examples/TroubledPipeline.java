@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A mirror with a view and a table in its target, for {@link TroublesIT}. Its name is the first part of all its names. */
@@ -63,6 +66,29 @@ final class TroubledPipeline implements AutoCloseable {
 
     String millrace(String arguments, int status) throws IOException {
         return terminal.run(status, "bin/millrace " + named(arguments));
+    }
+
+    /** Runs the command in the cause of the view's verdict as it is printed, in another folder than the pipeline's. */
+    void followAdvice() throws IOException {
+        String line = millrace("describe @", 0)
+                .lines()
+                .filter(each -> each.matches(named(" *@_sales +@-report .*")))
+                .findFirst()
+                .orElseThrow();
+        Matcher advice =
+                Pattern.compile(named("millrace (\\w+ \\S*@\\S*( --[a-z]+)*)")).matcher(line);
+        assertThat(advice.find()).as(line).isTrue();
+        terminal.run("mkdir -p elsewhere && cd elsewhere && ../bin/millrace " + advice.group(1) + " --yes");
+    }
+
+    /** Deploys the pipeline again with new topics and another query, so that the view's table keeps a row that its result lacks. */
+    void beginAgainWithoutSweden() throws IOException {
+        inSource("INSERT INTO orders VALUES (3, 'SE', 5, 1)");
+        await().ignoreExceptions().until(() -> total() == 35);
+        millrace("delete @ --purge --yes", 0);
+        Path file = terminal.resolve(name + ".yaml");
+        Files.writeString(file, Files.readString(file).replace("GROUP BY", "WHERE country <> 'SE' GROUP BY"));
+        millrace("apply @.yaml", 0);
     }
 
     TroubledPipeline inSource(String... statements) {

@@ -105,6 +105,19 @@ class TroublesIT {
                             "1 row of @_sales is set aside",
                             true)),
             new Trouble(
+                    "former",
+                    NONE,
+                    "",
+                    TroubledPipeline::beginAgainWithoutSweden,
+                    TroubledPipeline::followAdvice,
+                    new Sign(
+                            "@_sales",
+                            "incomplete",
+                            "@-report",
+                            "NEEDS_REPAIR",
+                            "may keep rows of an earlier run",
+                            true)),
+            new Trouble(
                     "negative",
                     NONE,
                     "checks: {refund: 'SELECT id, amount FROM orders WHERE amount < 0'}",
@@ -145,21 +158,21 @@ class TroublesIT {
                     NONE,
                     "",
                     p -> p.inTarget("DELETE FROM @_sales WHERE country = 'NO'").millrace("verify @", 1),
-                    p -> p.millrace("verify @ --repair --yes", 0),
+                    TroubledPipeline::followAdvice,
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "verify @-report --repair", true)),
             new Trouble(
                     "emptied",
                     NONE,
                     "",
                     p -> p.awaitCounted().inTarget("DELETE FROM @_sales"),
-                    p -> p.millrace("verify @ --repair --yes", 0),
+                    TroubledPipeline::followAdvice,
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was emptied", true)),
             new Trouble(
                     "gone",
                     NONE,
                     "",
                     p -> p.awaitCounted().inTarget("DROP TABLE @_sales"),
-                    p -> p.millrace("verify @ --repair --yes", 0),
+                    TroubledPipeline::followAdvice,
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was dropped", true)),
             new Trouble(
                     "halted",
@@ -233,7 +246,7 @@ class TroublesIT {
                     TARGET,
                     TOLERANT,
                     p -> p.inTarget("DROP TABLE @_sales").sell(),
-                    p -> p.millrace("verify @ --repair --yes", 0),
+                    TroubledPipeline::followAdvice,
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was dropped", true)));
 
     private final String worker = "http://127.0.0.1:" + FreePorts.next();
@@ -306,7 +319,7 @@ class TroublesIT {
                 SOURCE,
                 "    config: {delete.former.rows: false}",
                 this::restoreWithoutDeletedRow,
-                p -> p.millrace("verify @ --repair --yes", 0),
+                TroubledPipeline::followAdvice,
                 new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "restored server", false))));
     }
 
@@ -339,6 +352,31 @@ class TroublesIT {
         assertThat(terminal.run(1, "bin/millrace run once.yaml"))
                 .contains("check negative has 1 row: (item=1, count=-2)");
         assertThat(posts.keySet()).anyMatch(post -> post.contains("`check negative` is failing"));
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_view_of_a_file_that_was_run_before_is_verified_without_a_command() throws IOException {
+        Files.writeString(terminal.resolve("stock.csv"), "item,count\n1,2\n2,3\n");
+        String file = """
+   name: stock
+   sources: {stock: {path: stock.csv}}
+   jobs:
+     same: {sql: "SELECT item, sum(count) AS total FROM stock GROUP BY item"}
+     fewer: {sql: "SELECT item, sum(count) AS total FROM stock WHERE count > %d GROUP BY item"}
+   sinks: {report: {url: "jdbc:sqlite:stock.db"}}
+   """;
+        Files.writeString(terminal.resolve("stock.yaml"), file.formatted(0));
+        terminal.run("bin/millrace run stock.yaml --data earlier");
+        Files.writeString(terminal.resolve("stock.yaml"), file.formatted(2));
+        terminal.run("bin/millrace apply stock.yaml");
+
+        await().untilAsserted(() -> assertThat(terminal.run("bin/millrace describe --deployment stock"))
+                .containsPattern("fewer +stock-report +incomplete .*millrace verify stock-report --repair")
+                .containsPattern("same +stock-report +current"));
+        terminal.run("bin/millrace verify stock-report --repair --yes");
+        await().untilAsserted(() -> assertThat(terminal.run("bin/millrace describe --deployment stock"))
+                .containsPattern("fewer +stock-report +current +1 "));
     }
 
     private void restoreWithoutDeletedRow(TroubledPipeline pipeline) throws IOException {

@@ -114,6 +114,13 @@ class ProblemsTest {
     }
 
     @Test
+    void no_connector_advises_a_command_without_its_name() {
+        assertThat(files("connectors", Pattern.compile("millrace (?:verify|reload|recompute)"), command -> true))
+                .as("use Term.VERIFY")
+                .isEmpty();
+    }
+
+    @Test
     void the_templates_of_connectors_name_settings_that_exist() {
         assertThat(SETTINGS).hasSizeGreaterThan(200);
         assertThat(files(

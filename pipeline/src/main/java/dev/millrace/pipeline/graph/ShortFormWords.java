@@ -101,7 +101,7 @@ public record ShortFormWords(
             case CORRECT_ROW ->
                 Text.of(
                         term.as("correct the table, or correct the row and load all again (--fresh"),
-                        fileAdvice(", or after apply: millrace reload"),
+                        fileAdvice(", or after apply: millrace reload " + pipeline()),
                         ")");
             case WORDS, REMEDY, AND, QUOTE, LOCATION, LINE, KEY, TABLE, TOPIC, COLUMN -> term;
             case VERIFY, FILE_ADVICE, OPTION_ADVICE, PAGE -> term;
@@ -149,6 +149,12 @@ public record ShortFormWords(
 
     private @Nullable String keyOf(Term setting) {
         return setting.name().equals(ConnectorDefinition.TOPICS_REGEX) ? "from" : keys.get(setting.name());
+    }
+
+    /** A part's connector is named after its pipeline and itself. */
+    private String pipeline() {
+        String suffix = origin == null ? "" : "-" + origin.substring(origin.indexOf('.') + 1);
+        return connector.endsWith(suffix) ? connector.substring(0, connector.length() - suffix.length()) : connector;
     }
 
     private boolean isSource() {

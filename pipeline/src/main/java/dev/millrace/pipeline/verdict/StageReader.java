@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,8 @@ record StageReader(
      * @param views as in {@link Stage}
      * @param lost the topics whose tables it finds no more
      * @param gone all topics whose tables are gone from their sources
-     * @param isWritten whether a part writes a topic. Any other topic is a source itself, and owes no reader its deleted records
+     * @param refill returns the command that writes a topic again; null if no part writes it. Such a topic is a source itself, and owes a new
+     *     reader none of its deleted records
      * @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs
      */
     Stage read(
@@ -72,7 +73,7 @@ record StageReader(
             Map<String, List<String>> views,
             Set<String> lost,
             Set<String> gone,
-            Predicate<String> isWritten,
+            Function<String, @Nullable String> refill,
             @Nullable List<Problem> atEnd) {
         Map<String, Cause> causes = new HashMap<>();
         if (atEnd == null) {
@@ -86,12 +87,13 @@ record StageReader(
             outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
         }
         for (Problem found : atEnd == null ? findings() : atEnd) {
-            Cause cause = causeOf(found);
             String subject = found.subject() == null ? "" : found.subject().name();
-            if ((found.code() == Code.LOST_BEGINNING && !isWritten.test(subject))
+            String command = found.code().isLoss() ? refill.apply(subject) : null;
+            if ((found.code() == Code.LOST_BEGINNING && command == null)
                     || (found.code() == Code.UNVERIFIED && atEnd != null)) {
                 continue;
             }
+            Cause cause = causeOf(command == null ? found : found.withText(found, ": ", command));
             // The job of the checks has one view for all of them.
             List<String> readers = tables.isEmpty() ? viewsThatRead(subject, views) : List.of();
             boolean isOfFormerTable = details.type() == ConnectorType.SINK && gone.contains(subject);

@@ -19,6 +19,7 @@ import dev.millrace.rows.contract.SourceTime;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -182,12 +183,17 @@ public final class Verdicts {
                         ViewInputs.of(plan.config()),
                         wanted(lostBy(part)),
                         lost,
-                        this::isWritten,
+                        this::refill,
                         atEnd.get(name));
     }
 
-    private boolean isWritten(String topic) {
-        return parts.values().stream().anyMatch(part -> part.writes(topic));
+    private @Nullable String refill(String topic) {
+        return parts.values().stream()
+                .filter(part -> part.writes(topic))
+                .map(part ->
+                        "millrace " + (part.type() == ConnectorType.JOB ? "recompute " : "reload ") + part.connector())
+                .min(Comparator.naturalOrder())
+                .orElse(null);
     }
 
     /** Returns those of the topics that a sink names. A job fails by itself for a lost input. */

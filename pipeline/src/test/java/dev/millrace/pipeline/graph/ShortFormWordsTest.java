@@ -50,7 +50,7 @@ class ShortFormWordsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             RENAME      | ''               | give sinks.a another name
-            CORRECT_ROW | ''               | correct the table, or correct the row and load all again (--fresh, or after apply: millrace reload)
+            CORRECT_ROW | ''               | correct the table, or correct the row and load all again (--fresh, or after apply: millrace reload p)
             SET_OFFSETS | ''               | millrace offsets set p-a
             SIZE_LIMIT  | t                | topics: {t: {config: {max.message.bytes: ...}}} with --fresh
             TRANSFORM   | ExpressionFilter | sinks.a.where

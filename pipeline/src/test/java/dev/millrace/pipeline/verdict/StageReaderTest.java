@@ -40,7 +40,14 @@ class StageReaderTest {
         Map<String, List<String>> views = type == ConnectorType.JOB ? VIEWS : Map.of();
         Set<String> inputs = type == ConnectorType.SOURCE ? Set.of() : Set.of("orders", "customers");
         return new StageReader(plan, details, mirror, position, Map.of(), false, hasNeverRun, NOW_MS)
-                .read(inputs, views.keySet(), views, Set.of(), gone, topic -> topic.equals("orders"), null);
+                .read(
+                        inputs,
+                        views.keySet(),
+                        views,
+                        Set.of(),
+                        gone,
+                        topic -> topic.equals("orders") ? "millrace reload shop" : null,
+                        null);
     }
 
     private static Problem about(String table, Code code) {
@@ -114,6 +121,7 @@ class StageReaderTest {
         assertThat(sink.cause()).isNull();
         assertThat(sink.causes()).containsOnlyKeys("orders");
         assertThat(sink.causes().get("orders").verdict()).isEqualTo(Verdict.INCOMPLETE);
+        assertThat(sink.causes().get("orders").text()).endsWith(": millrace reload shop");
     }
 
     @Test

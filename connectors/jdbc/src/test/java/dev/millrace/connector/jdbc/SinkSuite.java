@@ -9,12 +9,14 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.contract.TargetFigures;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -90,6 +92,51 @@ abstract class SinkSuite {
                 .singleElement()
                 .asString()
                 .endsWith("orders 1700000001");
+    }
+
+    private void writeFreshness(String name, Set<String> existing) {
+        tolerant.figures.setFreshness(Map.of("orders", 1_000L));
+        tolerant.figures.setConnectors(existing);
+        JdbcSinkTask task = sink.start(
+                tolerant,
+                "name",
+                name,
+                "exactly.once",
+                "true",
+                "freshness.enable",
+                "true",
+                "table.description",
+                "true");
+        task.put(List.of(order(0)));
+        task.flush(Map.of());
+        task.stop();
+    }
+
+    @Test
+    void takes_over_the_freshness_of_a_deleted_sink_of_its_own_cluster_only() {
+        tolerant.topicId = "elsewhere";
+        writeFreshness("foreign", Set.of("foreign"));
+        tolerant.topicId = "here";
+        writeFreshness("deleted", Set.of("deleted"));
+        writeFreshness("beside", Set.of("deleted", "beside"));
+        writeFreshness("renamed", Set.of("beside", "renamed"));
+
+        assertThat(sink.texts("SELECT connector FROM millrace_freshness ORDER BY 1"))
+                .containsExactly("beside", "foreign", "renamed");
+    }
+
+    @Test
+    void writes_the_freshness_at_the_end_of_a_run_without_a_task() {
+        String[] settings = {"exactly.once", "true", "freshness.enable", "true", "table.description", "true"};
+        JdbcSinkTask task = sink.start(tolerant, settings);
+        task.put(List.of(order(0)));
+        task.flush(Map.of());
+        task.stop();
+        var figures = new TargetFigures();
+        figures.setFreshness(Map.of("orders", 7_000L));
+        new JdbcSinkConnector().writeFreshness(sink.settings(settings), figures);
+
+        assertThat(sink.texts("SELECT as_of FROM millrace_freshness")).containsExactly("7");
     }
 
     @Test
