@@ -21,7 +21,11 @@ public final class MirrorState {
     private static final long SAMPLE_INTERVAL_MS_MAX = 10_000;
     private static final long MS_PER_TABLE = 50;
 
+    /** Each look copies the phases of all tables, so 2,000 of them get one in a second at most. */
+    private static final int TABLES_PER_MS = 2;
+
     private @Nullable MirrorFigures last;
+    private long lookedMs;
     private long nextSampleMs;
     private long logSeenMs = NEVER;
 
@@ -42,6 +46,12 @@ public final class MirrorState {
     /** Returns the figures for the task. */
     public MirrorFigures ofTask(
             @Nullable LogStatus log, long comparedAtMs, Supplier<List<String>> topics, boolean halted, long nowMs) {
+        if (last != null
+                && last.halted() == halted
+                && nowMs - lookedMs < last.phases().size() / TABLES_PER_MS) {
+            return last;
+        }
+        lookedMs = nowMs;
         MirrorFigures sampled = sample(log, comparedAtMs, topics.get(), nowMs);
         MirrorFigures next = halted ? waiting(sampled, true) : sampled;
         if (last == null || last.halted() != halted || !last.phases().equals(next.phases()) || nowMs >= nextSampleMs) {

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which commits of a mirror are positions, and announces them. Task's thread only. */
 public final class MirrorPositions {
-    /** Others may write to a mirror's topics too. Its readers get those records after at most this time. */
+    /** Others may write to a mirror's topics too. Its readers get those records after at most this time, or longer with many topics. */
     public static final long LOOKUP_MS = 5_000;
+
+    private static final long LOOKUP_MS_PER_TOPIC = 15;
 
     /** The mirror's side of the topic of positions. Only announcements and heartbeats don't wait for the brokers. */
     public interface Port {
@@ -135,7 +137,8 @@ public final class MirrorPositions {
     }
 
     private void announce(Set<String> unfinishedTopics, long nowMs) {
-        boolean looksUp = unfinishedTopics.isEmpty() && (isUnfinished || Math.abs(nowMs - lookupAtMs) >= LOOKUP_MS);
+        long intervalMs = Math.max(LOOKUP_MS, claimed.size() * LOOKUP_MS_PER_TOPIC);
+        boolean looksUp = unfinishedTopics.isEmpty() && (isUnfinished || Math.abs(nowMs - lookupAtMs) >= intervalMs);
         if (looksUp) {
             claim(Set.of());
             port.lookUpEnds();

@@ -26,9 +26,9 @@ final class PatternSubscription {
     private static final int PARTITIONS_PER_MS = 2;
 
     /** After each look, the consumer checks all its partitions again. With many, it looks less often while none are added. */
-    private static final long MS_PER_ASSIGNED = 25;
+    private static final long MS_PER_ASSIGNED = 10;
 
-    private static final long SETTLED_INTERVAL_MS_MAX = 5_000;
+    private static final long SETTLED_INTERVAL_MS_MAX = 20_000;
 
     private static final long COUNT_INTERVAL_MS = 300_000;
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(2);

@@ -114,6 +114,9 @@ final class SinkPolling implements SinkSteps.Host {
         boolean gathers = context.wantsWholeTransactions() && isDelivering;
         boolean hasMore = gathers && steps.hasMore();
         long waitMs = Math.max(0, Math.min(timeoutMs, pollMsMax));
+        if (gathers && !hasMore && waitMs == POLL_MS_MAX) {
+            steps.rest(nowMs);
+        }
         ConsumerRecords<byte[], byte[]> polled;
         try {
             polled = hasMore

@@ -59,6 +59,12 @@ public final class SinkSteps {
     /** After this time without records, ends are compared with their partitions, and a streaming step makes way for other tables. */
     private static final long STALL_MS = 2_000;
 
+    /** After this time without records, a task {@linkplain #rest rests} between its polls. */
+    private static final long QUIET_MS = 3_000;
+
+    private static final long REST_MS_PER_PARTITION = 2;
+    private static final long REST_MS_MAX = 3_000;
+
     private static final long PLAIN_CHECK_MS = 500;
     private static final long PAUSE_MS_MAX = 30_000;
     private static final long NEVER = Long.MAX_VALUE;
@@ -148,6 +154,20 @@ public final class SinkSteps {
     /** Returns whether {@link #next} must be called without a poll. */
     public boolean hasMore() {
         return hasMore || (step == null && whole.hasMore());
+    }
+
+    /**
+     * Waits for the next position if the task is idle, and no record can be due without one. Each poll costs the consumer and its brokers
+     * some work for each partition, so the rest grows with their number.
+     */
+    public void rest(long nowMs) {
+        boolean isIdle = phase == Phase.IDLE && !lanes.isHolding() && nowMs - QUIET_MS >= silentSinceMs;
+        if (isIdle
+                && !goals.topics().isEmpty()
+                && whole.plainPartitions().isEmpty()
+                && replaced.names().isEmpty()) {
+            goals.awaitChange(Math.min(REST_MS_MAX, lanes.partitions().size() * REST_MS_PER_PARTITION));
+        }
     }
 
     /** Waits if records lack only their position, and returns how long the next poll may wait. */

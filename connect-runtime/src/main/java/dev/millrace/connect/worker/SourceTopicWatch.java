@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -26,6 +27,7 @@ final class SourceTopicWatch {
     private static final Logger LOG = LoggerFactory.getLogger(SourceTopicWatch.class);
 
     static final long INTERVAL_MS = 5_000;
+    private static final long INTERVAL_MS_PER_TOPIC = 15;
     private static final int NAMED_MAX = 5;
 
     private final ClusterAdmin cluster;
@@ -48,8 +50,9 @@ final class SourceTopicWatch {
 
     void check(long nowMs) {
         if (asked.isEmpty() && nowMs >= nextMs) {
-            nextMs = nowMs + INTERVAL_MS;
-            asked = cluster.client().describeTopics(written.get().keySet()).topicNameValues();
+            Set<String> topics = written.get().keySet();
+            nextMs = nowMs + Math.max(INTERVAL_MS, topics.size() * INTERVAL_MS_PER_TOPIC);
+            asked = cluster.client().describeTopics(topics).topicNameValues();
         }
         if (!asked.isEmpty() && asked.values().stream().allMatch(KafkaFuture::isDone)) {
             List<String> found = new ArrayList<>();

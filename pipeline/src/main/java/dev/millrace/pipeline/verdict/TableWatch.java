@@ -18,6 +18,7 @@ public final class TableWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TableWatch.class);
     private static final long INTERVAL_MS = 1_000;
     private static final long FRESHNESS_MS = 5_000;
+    private static final long FRESHNESS_MS_PER_TABLE = 10;
 
     /** A rollout stores its outline after its configs. */
     private static final long SETTLING_MS = 12_000;
@@ -32,6 +33,7 @@ public final class TableWatch implements AutoCloseable {
     private long changedMs;
     private long loadedMs;
     private long judgedMs;
+    private int tableCount;
 
     private TableWatch(ConnectWorker worker) {
         this.worker = worker;
@@ -67,7 +69,7 @@ public final class TableWatch implements AutoCloseable {
             letters.look();
             checks.look();
             long nowMs = worker.clock().millis();
-            if (nowMs - judgedMs >= FRESHNESS_MS) {
+            if (nowMs - judgedMs >= Math.max(FRESHNESS_MS, tableCount * FRESHNESS_MS_PER_TABLE)) {
                 judgedMs = nowMs;
                 tellFreshness(worker.worker(), nowMs);
             }
@@ -89,6 +91,7 @@ public final class TableWatch implements AutoCloseable {
                 }
             }
         }
+        tableCount = bySink.values().stream().mapToInt(Map::size).sum();
         running.storage()
                 .activities()
                 .onFreshness(
