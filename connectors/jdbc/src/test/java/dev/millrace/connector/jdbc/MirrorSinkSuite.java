@@ -243,8 +243,9 @@ abstract class MirrorSinkSuite {
         assertThat(rows("select * from t order by code")).containsExactly("1 7", "2 6");
     }
 
-    @Test
-    void the_update_of_a_parent_without_a_key_waits_while_a_cascade_would_take_its_children() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_update_of_a_parent_without_a_key_waits_while_a_cascade_would_take_its_children(boolean isStep) {
         assumeTrue(kind != TestDatabase.DUCKDB && kind != TestDatabase.SQLITE, "nothing cascades there by default");
         target("""
                 create table t (code int unique, v int);
@@ -256,12 +257,33 @@ abstract class MirrorSinkSuite {
         delete(copy.topics.get("t").get(0), 0);
         source("code int, v int", "(1, 6)");
 
-        assertThatThrownBy(this::step).isInstanceOf(RetriableException.class).hasMessageContaining("would cascade");
+        assertThatThrownBy(isStep ? this::step : this::write)
+                .isInstanceOf(RetriableException.class)
+                .hasMessageContaining("would cascade");
         assertThat(rows("select * from children")).containsExactly("1");
 
         target("drop table children");
         step();
         assertThat(rows("select * from t")).containsExactly("1 6");
+    }
+
+    @Test
+    void a_delete_that_cascades_outside_a_step_asks_for_a_verification() {
+        assumeTrue(kind != TestDatabase.DUCKDB && kind != TestDatabase.SQLITE, "nothing cascades there by default");
+        target("""
+   create table t (id int primary key, v int);
+   create table children (id int, foreign key (id) references t (id) on delete cascade)
+   """);
+        put("t", 1, 1);
+        write();
+        target("insert into children values (1)");
+        delete("t", 1);
+        write();
+
+        assertThat(copy.warnings.lines())
+                .singleElement()
+                .asString()
+                .contains("cascades before the rest of its transaction");
     }
 
     @Test

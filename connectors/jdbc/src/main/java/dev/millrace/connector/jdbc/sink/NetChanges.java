@@ -63,7 +63,7 @@ final class NetChanges {
                 .anyMatch(row -> !isDelete(row) && row.action() != SinkRow.Action.DELETE_AS_SPELLED);
     }
 
-    private boolean hasCascade(TableName table) {
+    boolean hasCascade(TableName table) {
         return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table) && !key.restrictsDeletes());
     }
 

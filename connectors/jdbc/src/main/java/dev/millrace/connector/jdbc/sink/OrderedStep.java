@@ -14,7 +14,6 @@ import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SinkStep;
-import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -241,7 +240,7 @@ final class OrderedStep {
         if (isLastTry() && !withDuplicates.isEmpty()) {
             // Only a delete frees a value that a foreign key refers to. It must precede the new children of that value.
             for (SinkRow row : deletes) {
-                if (!cascades(row)) {
+                if (!parts.cascades().cascades(row)) {
                     needsAllRows |= attempt(bySpelling(List.of(row))) == null;
                 }
             }
@@ -250,33 +249,15 @@ final class OrderedStep {
 
     /** The children of a deleted row may belong to a refused one, which is to take its unique value. A cascade would lose them. */
     private boolean cascadesTooEarly(SinkRow row) {
-        return before.hasRefusedUpserts && isKeyedDelete(row) && cascades(row);
+        return before.hasRefusedUpserts
+                && isKeyedDelete(row)
+                && parts.cascades().cascades(row);
     }
 
-    /** Without a key to upsert by, an update is a delete and an insert. Its cascade would take children that the source keeps. */
     private void requireNoCascadeWithoutKey(SinkRow row) {
-        if (row.action() != SinkRow.Action.DELETE || isKeyedDelete(row)) {
-            return;
+        if (row.action() == SinkRow.Action.DELETE && !isKeyedDelete(row)) {
+            parts.cascades().requireNoCascade(row, lastTargets::containsKey);
         }
-        TableName table = row.target().table();
-        boolean hasWrites = parts.net().keysOf(table).stream()
-                .anyMatch(key -> key.parent().equals(table)
-                        && (lastTargets.containsKey(table) || lastTargets.containsKey(key.child())));
-        if (hasWrites && cascades(row)) {
-            throw parts.badRecords()
-                    .await(
-                            Code.BAD_ROW.of(
-                                    "a delete in table {} would cascade to rows that the source may keep, since the sink does not upsert there by a key of"
-                                            + " the source; drop the foreign key, or make it deferrable and without ON DELETE",
-                                    parts.database().terms().of(table)),
-                            null);
-        }
-    }
-
-    private boolean cascades(SinkRow row) {
-        TableName table = row.target().table();
-        return CascadingKeys.to(table, parts.database(), parts.net().keysOf(table))
-                .reachRowsFrom(row);
     }
 
     /** Returns the rows that count, by rank and table. Records with different keys may be of one row, whose last upsert decides. */

@@ -82,6 +82,7 @@ final class SinkWriter {
     private final WaitingRows waiting;
     private final BadRecords badRecords;
     private final NetChanges net;
+    private final CascadeGuard cascades;
     private final RekeyedTables rekeyed;
     private final Replacement replacement;
     private final WaitingRetries retries;
@@ -114,6 +115,7 @@ final class SinkWriter {
         this.replacement = new Replacement(database, partitions.retiredRows(), tables, rows, config.batchSize());
         this.rekeyed = new RekeyedTables(tables);
         this.net = new NetChanges(new ForeignKeys(database));
+        this.cascades = new CascadeGuard(database, net, badRecords, config);
         this.retries = new WaitingRetries(this, database, rows, transactions, partitions, badRecords);
     }
 
@@ -247,7 +249,7 @@ final class SinkWriter {
 
     /** Returns the parts with which steps are written. */
     StepWriter.Parts parts() {
-        return new StepWriter.Parts(this, database, transactions, net, partitions, badRecords);
+        return new StepWriter.Parts(this, database, transactions, net, partitions, badRecords, cascades);
     }
 
     /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
@@ -335,6 +337,10 @@ final class SinkWriter {
         }
         if (alteration != null) {
             records.sort(Comparator.comparing(isLater::test));
+        }
+        if (whole) {
+            cascades.checkPart(
+                    items.stream().map(Item::row).filter(Objects::nonNull).toList());
         }
         if (!whole || !waiting.isEmpty() || !writeWhole(items)) {
             writeHalving(items);

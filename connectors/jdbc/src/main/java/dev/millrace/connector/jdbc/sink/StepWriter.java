@@ -31,7 +31,8 @@ final class StepWriter {
             Transactions transactions,
             NetChanges net,
             Partitions partitions,
-            BadRecords badRecords) {}
+            BadRecords badRecords,
+            CascadeGuard cascades) {}
 
     /** Ends an attempt. */
     static final class GivenUpException extends RuntimeException {
