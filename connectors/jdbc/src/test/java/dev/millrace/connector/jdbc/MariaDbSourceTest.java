@@ -34,6 +34,14 @@ class MariaDbSourceTest extends ConcurrentSourceSuite {
     }
 
     @Test
+    void reads_all_rows_whatever_limit_its_session_begins_with() {
+        sql("create table notes (id int)", "insert into notes values (1), (2), (3)");
+        source.set("connection.url=" + url + "&sessionVariables=sql_select_limit=2", "mode=bulk", "poll.interval.ms=-1");
+
+        assertThat(ids(source.start().readAll())).containsExactly(1, 2, 3);
+    }
+
+    @Test
     void has_an_optional_field_where_a_zero_date_is_null() {
         sql(
                 "set sql_mode = ''",

@@ -537,6 +537,40 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void loaded_logged_and_looked_up_values_have_one_text_whatever_the_database_has_set() {
+        String alter = "alter database " + value("current_database()");
+        String text = "(\"-1 days -02:00:00\",\"\\\\x61\",t)";
+        sql(
+                alter + " set IntervalStyle = sql_standard",
+                alter + " set bytea_output = escape",
+                alter + " set quote_all_identifiers = on",
+                "create type mix as (i interval, b bytea, r regclass)",
+                "alter table t drop v, add v mix default ('-1 day -2 hours', 'a', 't'), add g mix generated always as (v) stored");
+
+        List<SourceRecord> records = run();
+        sql("insert into t (id) values (2)");
+        records.addAll(source.readUntil(read -> !changes(read).isEmpty()));
+
+        assertThat(records)
+                .filteredOn(record -> record.topic() != null)
+                .flatMap(record -> List.of(TestSource.field(record, "v"), TestSource.field(record, "g")))
+                .containsExactly(text, text, text, text);
+    }
+
+    @Test
+    void a_query_keeps_the_interval_style_of_its_database_and_its_intervals_keep_their_sign() {
+        sql("alter database " + value("current_database()") + " set IntervalStyle = sql_standard");
+        source.set("topic.prefix=q", "query=select i v, array[i] a, i::text s from (values (interval '-1 2:00:00')) x (i)");
+
+        SourceRecord row = source.start().readAll().stream()
+                .filter(record -> record.topic() != null)
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(row.value()).hasToString("Struct{v=-1 -2:00:00,a=[-1 -2:00:00],s=-1 2:00:00}");
+    }
+
+    @Test
     void all_rows_are_sent_again_after_the_keys_were_rewritten() {
         List<SourceRecord> records = after("alter table t alter id type int using id + 0");
 

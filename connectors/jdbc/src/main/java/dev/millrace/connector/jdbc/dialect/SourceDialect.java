@@ -47,6 +47,11 @@ public interface SourceDialect {
         return expression;
     }
 
+    /** Returns SQL for a column of a user's query, whose text must mean the same whatever settings the query has kept. */
+    default String unambiguous(ResultSetMetaData columns, int column, String expression) throws SQLException {
+        return expression;
+    }
+
     /** Returns the size of a result's column, whose SQL is the expression. */
     default ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
         return new ColumnSize(ColumnSize.UNLIMITED, "octet_length(" + expression + ")");
@@ -142,8 +147,8 @@ public interface SourceDialect {
         return isolation == Connection.TRANSACTION_REPEATABLE_READ;
     }
 
-    /** Returns statements that begin each transaction that reads rows. */
-    default List<String> setUpSnapshot() {
+    /** Returns statements that begin each transaction that reads rows. They must not change the meaning of a user's query. */
+    default List<String> setUpSnapshot(boolean runsUsersQuery) {
         return List.of();
     }
 

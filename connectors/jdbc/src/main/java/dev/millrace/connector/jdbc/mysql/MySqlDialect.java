@@ -128,13 +128,14 @@ public final class MySqlDialect implements Dialect {
 
     /**
      * Sets the session to UTC, in which no hour comes twice, and the strict mode, in which the server refuses values that
-     * don't fit instead of changing them. It allows the zero dates that old tables hold.
+     * don't fit instead of changing them. It allows the zero dates that old tables hold. A server's sql_select_limit would cut results short.
      */
     @Override
     public List<String> setUp(ZoneId zone, int idleTimeoutMs) {
         // Only MariaDB 10.3 and later read the comment. MySQL has no such limit.
         String limit = " /*M!100300 , idle_transaction_timeout = " + (idleTimeoutMs + 999L) / 1_000 + " */";
-        return List.of("SET SESSION time_zone = '+00:00', innodb_lock_wait_timeout = 4, sql_mode ="
+        return List.of("SET SESSION time_zone = '+00:00', innodb_lock_wait_timeout = 4,"
+                + " sql_select_limit = 18446744073709551615, sql_mode ="
                 + " CONCAT(REPLACE(REPLACE(REPLACE(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), 'EMPTY_STRING_IS_NULL', ''),"
                 + " 'NO_ZERO_DATE', ''), 'NO_ZERO_IN_DATE', ''),"
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')" + (idleTimeoutMs > 0 ? limit : ""));

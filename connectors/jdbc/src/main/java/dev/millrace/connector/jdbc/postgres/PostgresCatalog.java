@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres;
 
+import dev.millrace.connector.jdbc.postgres.log.TextSettings;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
@@ -188,7 +189,7 @@ abstract class PostgresCatalog extends Engine {
     @Override
     public Found read(Handle handle, TableName table, Omissions omissions) {
         String name = value(handle, "SELECT ?::regclass::oid", dialect.quote(table));
-        execute(handle, "SET LOCAL search_path = public");
+        execute(handle, TextSettings.applyLocally("('search_path', 'public'), " + TextSettings.rows(false)));
         List<ColumnDefinition> columns = handle.select(COLUMNS, name)
                 .map((row, context) -> column(handle, row))
                 .list();

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres;
 
+import dev.millrace.connector.jdbc.postgres.log.TextSettings;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
@@ -25,6 +26,17 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
 
     /** Types whose text is short, though the driver reports no length. */
     private static final Set<String> SHORT_TYPES = Set.of("uuid", "inet", "cidr", "macaddr", "interval", "money");
+
+    /** IntervalStyle sql_standard prints {@code -1 2:00:00}, in which the other styles take the hours as positive. */
+    @Override
+    public String unambiguous(ResultSetMetaData columns, int column, String expression) throws SQLException {
+        String signed = "regexp_replace(" + asText(expression) + ", '((^|\")-[0-9]+ )([0-9])', E'\\\\1-\\\\3', 'g')";
+        return switch (columns.getColumnTypeName(column)) {
+            case "interval" -> signed;
+            case "_interval" -> "CAST(" + signed + " AS text[])";
+            default -> expression;
+        };
+    }
 
     /** The length of text and bytes is in their header. {@code pg_column_size} is of no use: it is the compressed size. */
     @Override
@@ -66,13 +78,12 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
 
     /**
      * The planner expects a thousand rows of padding for each row, and would compile each statement. A synchronized scan
-     * begins where the last one has stopped, so a table without a key would change its order. Without extra digits, floats are rounded.
+     * begins where the last one has stopped, so a table without a key would change its order.
      */
     @Override
-    public List<String> setUpSnapshot() {
-        return List.of("SELECT set_config(name, value, true)"
-                + " FROM (VALUES ('jit', 'off'), ('synchronize_seqscans', 'off'), ('extra_float_digits', '3')) s (name, value)"
-                + " WHERE current_setting(name, true) ~ '^(on|0|-.*)$'");
+    public List<String> setUpSnapshot(boolean runsUsersQuery) {
+        return List.of(TextSettings.applyLocally(
+                "('jit', 'off'), ('synchronize_seqscans', 'off'), " + TextSettings.rows(runsUsersQuery)));
     }
 
     /** The transaction is idle while the worker is busy. */

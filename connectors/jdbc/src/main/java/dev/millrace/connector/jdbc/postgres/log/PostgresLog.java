@@ -140,8 +140,8 @@ public final class PostgresLog implements ChangeLog {
                 SELECT set_config(name, value, false) FROM (VALUES ('lock_timeout', '4s'), ('jit', 'off'), ('synchronous_commit', 'local'),
                     ('idle_in_transaction_session_timeout', '0'), ('idle_session_timeout', '0'), ('transaction_timeout', '0'),
                     ('statement_timeout', '0'), ('wal_sender_timeout', '60s'), ('default_transaction_read_only', 'off'),
-                    ('extra_float_digits', '3')) settings (name, value)
-                WHERE current_setting(name, true) IS NOT NULL""");
+                    %s) settings (name, value)
+                WHERE current_setting(name, true) IS NOT NULL""".formatted(TextSettings.rows(false)));
     }
 
     private Session session() {

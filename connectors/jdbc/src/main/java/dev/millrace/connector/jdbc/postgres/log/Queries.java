@@ -19,7 +19,7 @@ record Queries(Connection connection, boolean hasLocalSettings) {
     /** A pooler would pass the settings of a session on to its other clients. */
     private static final String BEGIN =
             "BEGIN READ WRITE; SET LOCAL lock_timeout = '4s'; SET LOCAL statement_timeout = 0; SET LOCAL jit = off;"
-                    + " SET LOCAL synchronous_commit = local; SET LOCAL extra_float_digits = 3; ";
+                    + " SET LOCAL synchronous_commit = local; " + TextSettings.SET_LOCAL;
 
     interface RowConsumer {
         void accept(ResultSet row) throws SQLException;

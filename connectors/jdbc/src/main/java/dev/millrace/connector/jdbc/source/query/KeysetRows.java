@@ -57,7 +57,7 @@ public final class KeysetRows implements SortedRows {
 
     @Override
     public Page page(Range range, int limit) {
-        Page page = session.inSnapshot(connection -> {
+        Page page = session.inSnapshot(queries.relation(), connection -> {
             Selection selection = relations.select(connection, queries.relation(), heap.fetchBytes());
             if (selection.isPadded() && !needsPadding) {
                 Page narrow = page(connection, selection.unpadded(), range, limit);
@@ -85,7 +85,7 @@ public final class KeysetRows implements SortedRows {
             heap.awaitWideRows();
         };
         try {
-            passOn.accept(session.inSnapshot(connection -> {
+            passOn.accept(session.inSnapshot(queries.relation(), connection -> {
                 Selection selection = selectGroup(connection, key);
                 return session.execute(
                         connection,

@@ -64,7 +64,7 @@ public record Relations(Session session, Dialect dialect) {
                 Objects.requireNonNull(session.dialect().refusePoliciesQuery()),
                 table == null ? List.of("", "") : List.copyOf(table.parts()));
         try {
-            session.inSnapshot(connection -> session.execute(connection, refusePolicies, 1, ResultSet::next)
+            session.inSnapshot(relation, connection -> session.execute(connection, refusePolicies, 1, ResultSet::next)
                     && session.execute(connection, noRows("1", relation.from()), 1, ResultSet::next));
             return false;
         } catch (JdbiException e) {
@@ -258,8 +258,9 @@ public record Relations(Session session, Dialect dialect) {
         List<Selection.Column> found = new ArrayList<>();
         for (ResultColumn column : relation.describe(result, result.getColumnCount(), reading)) {
             String sql = sql(column.name());
+            String value = relation.table() == null ? reading.unambiguous(result, found.size() + 1, sql) : sql;
             found.add(new Selection.Column(
-                    column, reading.selected(sql, column.type()), reading.size(result, found.size() + 1, sql)));
+                    column, reading.selected(value, column.type()), reading.size(result, found.size() + 1, sql)));
         }
         return found;
     }

@@ -132,9 +132,9 @@ public final class Session {
     }
 
     /** Runs statements that see the same columns and rows, as far as the database can ensure that. */
-    <T> T inSnapshot(Work<T> work) {
+    <T> T inSnapshot(Relation relation, Work<T> work) {
         Work<T> prepared = connection -> {
-            for (String sql : dialect.setUpSnapshot()) {
+            for (String sql : dialect.setUpSnapshot(relation.table() == null)) {
                 execute(connection, Sql.of(sql), FETCH_ROWS, ResultSet::next);
             }
             return work.run(connection);
