@@ -54,9 +54,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Changes wait so long for a busy worker, or for a pause in the log. */
     private static final long GATHER_MS = 20;
 
-    /** After the backlog, changes wait so long for the later transactions of which they have values. */
-    private static final long INEXACT_MS = 1_000;
-
     /** The way to the worker. */
     record Outlet(ReadAhead<List<SourceEvent>> queue, OffsetStorageReader offsets, MirrorStatus status) {}
 
@@ -73,6 +70,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private final MirroredTables tables;
     private final TableLoader loader;
     private final Readings readings;
+    private final EarlyValues earlyValues;
     private final Set<TableName> warnedOfGaps = new HashSet<>();
     private final Set<Object> setbacks = new HashSet<>();
 
@@ -89,7 +87,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private boolean isConsistent;
     private boolean hasCaughtUp;
     private boolean hasWarnedOfEarlyValues;
-    private long wholeAtMs;
     private long sentAtMs;
     private long checkAtMs;
     private long confirmAtMs;
@@ -106,9 +103,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private BooleanSupplier mark = () -> false;
 
     private long markMs;
-
-    /** The end of the log at the task's start. */
-    private BooleanSupplier backlogMark = () -> false;
 
     /** No group ends before the log has passed it. */
     private BooleanSupplier groupMark = () -> true;
@@ -143,6 +137,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                 },
                 clock);
         this.readings = new Readings(config, tables, log, loader, batches, this);
+        this.earlyValues = new EarlyValues(log, tables);
     }
 
     /** Finds the tables and the position. Sends nothing if the log can't be used. */
@@ -195,7 +190,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         serverAheadMs = relations.session().now().toEpochMilli() - clock.millis();
         checkAtMs = clock.millis() + CHECK_MS;
         setMark();
-        backlogMark = mark;
     }
 
     private void requireFollowable() {
@@ -278,21 +272,20 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private void take(LogEvent event, long nowMs) throws SQLException {
         if (event instanceof LogEvent.Commit commit) {
             endVersions(commit);
-            wholeAtMs = backlogMark.getAsBoolean() ? wholeAtMs : nowMs;
-            isWhole = isWhole || (groupMark.getAsBoolean() && endsGroup(commit, nowMs));
+            isWhole |= earlyValues.allowEndAt(commit, nowMs) && groupMark.getAsBoolean();
             if (commit.timeMs() != 0) {
                 lastCommitMs = commit.timeMs() - serverAheadMs;
                 status.readUntilMs = lastCommitMs;
             }
         } else if (event instanceof LogEvent.Change change) {
             MirroredTable table =
-                    changed(change.isOfFormerTable() ? tables.former(change.table()) : unmuted(change.table()), nowMs);
+                    changed(change.isOfFormerTable() ? tables.former(change.table()) : unmuted(change.table()));
             if (table != null) {
                 batches.add(table, change);
             }
         } else if (event instanceof LogEvent.Truncate truncate) {
             for (TableName name : truncate.tables()) {
-                truncate(changed(tables.get(name) == null ? tables.former(name) : unmuted(name), nowMs));
+                truncate(changed(tables.get(name) == null ? tables.former(name) : unmuted(name)));
             }
         } else if (event instanceof LogEvent.Untold untold) {
             untold.tables().forEach(name -> onUntold(name, untold.skipsChanges()));
@@ -323,17 +316,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         return times == null ? null : times.ofReading(relations.session().now());
     }
 
-    private boolean endsGroup(LogEvent.Commit commit, long nowMs) {
-        boolean isOverdue = !commit.isExact() && nowMs - wholeAtMs > INEXACT_MS;
-        if (isOverdue && !hasWarnedOfEarlyValues) {
-            hasWarnedOfEarlyValues = true;
-            Code.INCOMPLETE_TARGET.warn(
-                    "Readers may see a generated or long value before the rest of its transaction, since the log lacks it and its row changes without a pause;"
-                            + " give a table without generated columns REPLICA IDENTITY FULL.");
-        }
-        return commit.isExact() || isOverdue;
-    }
-
     /** Returns the present table of a change; null if the change is left out. */
     private @Nullable MirroredTable unmuted(TableName name) {
         MirroredTable table = tables.get(name);
@@ -345,12 +327,11 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     }
 
     /** Opens the transaction of a table's change, and returns that table. */
-    private @Nullable MirroredTable changed(@Nullable MirroredTable table, long nowMs) {
+    private @Nullable MirroredTable changed(@Nullable MirroredTable table) {
         if (table == null) {
             return null;
         }
         if (isWhole) {
-            wholeAtMs = nowMs;
             status.readUntilMs = log.commitMicros() / 1_000 - serverAheadMs;
         }
         isWhole = false;

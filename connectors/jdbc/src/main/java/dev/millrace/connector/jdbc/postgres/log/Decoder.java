@@ -84,6 +84,10 @@ final class Decoder {
         return catalog;
     }
 
+    InexactRows inexact() {
+        return inexact;
+    }
+
     long commitMicros() {
         return commitMicros;
     }

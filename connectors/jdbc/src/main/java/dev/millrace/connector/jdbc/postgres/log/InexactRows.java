@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
+import java.util.HashMap;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -24,15 +25,14 @@ final class InexactRows {
     /** The position from which each row is exact, the earliest first. */
     private final Map<Row, Long> rows = new LinkedHashMap<>();
 
-    /** The same for the rows beyond the limit. */
-    private long othersFromLsn;
+    /** The same for the rows beyond the limit, by their tables. */
+    private final Map<Integer, Long> others = new HashMap<>();
 
     void add(int table, byte[][] key, long exactFromLsn) {
         rows.put(new Row(table, key), exactFromLsn);
         if (rows.size() > ROWS_MAX) {
-            Iterator<Long> earliest = rows.values().iterator();
-            othersFromLsn = earliest.next();
-            earliest.remove();
+            Row earliest = rows.keySet().iterator().next();
+            others.merge(earliest.table(), rows.remove(earliest), Math::max);
         }
     }
 
@@ -46,6 +46,12 @@ final class InexactRows {
         for (Iterator<Long> each = rows.values().iterator(); each.hasNext() && each.next() <= lsn; ) {
             each.remove();
         }
-        return rows.isEmpty() && lsn >= othersFromLsn;
+        others.values().removeIf(fromLsn -> fromLsn <= lsn);
+        return rows.isEmpty() && others.isEmpty();
+    }
+
+    /** Returns whether a table had such a row at the last {@link #areExactAt}. */
+    boolean areIn(int table) {
+        return others.containsKey(table) || rows.keySet().stream().anyMatch(row -> row.table() == table);
     }
 }

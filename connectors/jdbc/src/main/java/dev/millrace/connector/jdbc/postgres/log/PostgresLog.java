@@ -278,6 +278,11 @@ public final class PostgresLog implements ChangeLog {
     }
 
     @Override
+    public boolean hasEarlyValues(TableName table) {
+        return decoder().inexact().areIn((int) session().publication().oid(table));
+    }
+
+    @Override
     public long commitMicros() {
         return decoder().commitMicros();
     }

@@ -73,6 +73,11 @@ public interface ChangeLog extends AutoCloseable {
     @Nullable
     LogEvent next(long waitMs) throws SQLException, InterruptedException;
 
+    /** Returns whether a table is a reason why the last commit is not {@linkplain LogEvent.Commit#isExact exact}. */
+    default boolean hasEarlyValues(TableName table) {
+        return false;
+    }
+
     /** Returns the commit time of the last change's transaction, by the server's clock. Some servers tell only whole seconds. */
     long commitMicros();
 
