@@ -260,7 +260,7 @@ final class MirroredTables {
                     .about(Term.table(gone.iterator().next())));
         }
         compared.forEach((reason, names) -> warn(Code.NO_CHANGE_LOG.of(
-                "Changes of {} arrive later, by comparison instead of the log: {}",
+                "Changes of {} arrive later, by comparison instead of the log, so joins with other tables may show parts of transactions: {}",
                 TableDiscovery.listed(names),
                 reason)));
         definitions.report();

@@ -33,6 +33,7 @@ final class Decoder {
     private final Publication publication;
     private final BaseStatement driver;
     private final Lookups lookups;
+    private final RowKeys keys;
     private final CatalogWatch catalog;
     private final InexactRows inexact = new InexactRows();
     private final Map<Integer, Message.Layout> layouts = new HashMap<>();
@@ -71,6 +72,7 @@ final class Decoder {
                 .createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY)
                 .unwrap(BaseStatement.class);
         this.lookups = new Lookups(sql);
+        this.keys = new RowKeys(sql, layouts);
         this.catalog = new CatalogWatch(new Queries(sql.connection()));
         this.lsn = lsn;
         this.taken = taken;
@@ -118,6 +120,7 @@ final class Decoder {
         }
         Map<TableName, TableVersion> now = publication.versions();
         tables.values().removeIf(each -> !Objects.equals(described.get(each.table.name()), now.get(each.table.name())));
+        keys.follow(tables);
     }
 
     void followFormer(List<Past.FormerTable> gone) {
@@ -137,7 +140,7 @@ final class Decoder {
         PublishedTable published = tables.get(oid);
         boolean fitsPresent = present != null
                 && present.name().equals(former.name())
-                && (published == null || published.accept(layout));
+                && (published == null || published.accept(layout, false));
         return !fitsPresent && layout.name().equals(former.name()) ? former : present;
     }
 
@@ -187,7 +190,8 @@ final class Decoder {
                             .equals(layout.columns());
             return fits || !followed.containsKey(layout.table()) ? null : new LogEvent.Altered();
         }
-        if (++seen <= taken) {
+        boolean isCounted = !(message instanceof Message.Row row && row.role() == Message.Row.Role.LEAVING);
+        if (isCounted ? ++seen <= taken : seen < taken) {
             return null;
         }
         taken = seen;
@@ -215,7 +219,7 @@ final class Decoder {
         doubted = null;
         for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
             boolean wasAhead = !ahead.isEmpty();
-            Message message = wasAhead ? ahead.remove(0) : stream.poll(waitMs);
+            Message message = wasAhead ? ahead.remove(0) : keys.poll(stream, waitMs);
             aheadBytes -= wasAhead && message instanceof Message.Row row ? row.bytes() : 0;
             if (message instanceof Message.Progress sent) {
                 return isInTransaction || taken > 0 || sent.lsn() <= lsn ? null : moveTo(sent.lsn(), 0);
@@ -241,10 +245,10 @@ final class Decoder {
             throws SQLException, InterruptedException {
         Message.Layout layout = Objects.requireNonNull(layouts.get(row.table()));
         PublishedTable table = asOf(layout, described);
-        if (table == null || !table.accept(layout)) {
+        if (table == null || !table.accept(layout, row.role() != Message.Row.Role.LOGGED && !described.isFormer())) {
             return null;
         }
-        Message.Values after = row.after() == null ? null : table.arrange(row.after(), row.before());
+        Message.Values after = row.after() == null ? null : table.after(row);
         byte[][] newKey = after == null ? null : table.keyOf(after);
         byte[][] oldKey = row.before() == null ? newKey : table.keyOf(table.arrange(row.before(), null));
         if (oldKey == null || (after != null && newKey == null)) {
@@ -288,7 +292,7 @@ final class Decoder {
             } else if (ahead.get(i) instanceof Message.Begin begin) {
                 laterXid = begin.xid();
             } else if (ahead.get(i) instanceof Message.Row row && row.table() == oid && row.after() != null) {
-                var later = new Lookups.Wanted(table.arrange(row.after(), row.before()), laterXid);
+                var later = new Lookups.Wanted(table.after(row), laterXid);
                 if (!later.row.absent().isEmpty() && table.keyOf(later.row) != null) {
                     wanted.add(later);
                     completed.put(row, later);
@@ -318,7 +322,7 @@ final class Decoder {
         if (aheadBytes >= AHEAD_BYTES_MAX || ahead.size() >= AHEAD_MESSAGES_MAX) {
             return false;
         }
-        Message message = stream.poll(0);
+        Message message = keys.poll(stream, 0);
         aheadBytes += message instanceof Message.Row row ? row.bytes() : 0;
         return !(message instanceof Message.Progress) && ahead.add(message);
     }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
+import java.util.StringJoiner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -18,7 +19,7 @@ sealed interface Message {
 
     long EPOCH_2000_MS = 946_684_800_000L;
 
-    record Begin(long commitMicros, int xid) implements Message {}
+    record Begin(long commitLsn, long commitMicros, int xid) implements Message {}
 
     record Commit(long endLsn, long timeMs) implements Message {}
 
@@ -29,7 +30,12 @@ sealed interface Message {
      *
      * @param identity the columns whose old values the log has
      */
-    record Layout(int table, TableName name, List<Column> columns, BitSet identity) implements Message {}
+    record Layout(int table, TableName name, List<Column> columns, BitSet identity) implements Message {
+        /** Returns the places of columns; -1 for a missing one. */
+        int[] places(List<String> names) {
+            return names.stream().mapToInt(columns.stream().map(Column::name).toList()::indexOf).toArray();
+        }
+    }
 
     /**
      * The values of a row as text.
@@ -48,7 +54,39 @@ sealed interface Message {
             boolean isInsert,
             @Nullable Values before,
             @Nullable Values after,
-            int bytes) implements Message {}
+            int bytes,
+            Role role) implements Message {
+
+        /** {@link RowKeys} gives the roles other than the first. */
+        enum Role {
+            LOGGED,
+            /** It has its old primary key, although the replica identity lacks that. */
+            KEYED,
+            /** It leaves a key that another row may have too. It shares its position with the next message. */
+            LEAVING,
+            /** It has only that key, and stands for the row that a lookup finds there. */
+            REMAINING
+        }
+
+        Row with(@Nullable Values old, Role next) {
+            return new Row(table, isInsert, old, after, bytes, next);
+        }
+
+        /** Returns some of the old or new values as one text; null if the log lacks one of them. */
+        @Nullable
+        String text(boolean isOld, int[] places) {
+            Values values = isOld && before != null ? before : after;
+            var text = new StringJoiner("\0");
+            for (int place : places) {
+                Values holder = values != null && place >= 0 && values.absent().get(place) ? before : values;
+                if (holder == null || place < 0 || holder.texts()[place] == null) {
+                    return null;
+                }
+                text.add(new String(holder.texts()[place], UTF_8));
+            }
+            return text.toString();
+        }
+    }
 
     record Truncate(List<Integer> tables) implements Message {}
 
@@ -62,13 +100,13 @@ sealed interface Message {
         int bytes = in.remaining();
         byte kind = in.get();
         return switch (kind) {
-            case 'B' -> new Begin(skip(in, Long.BYTES).getLong() + EPOCH_2000_MS * 1_000, in.getInt());
+            case 'B' -> new Begin(in.getLong(), in.getLong() + EPOCH_2000_MS * 1_000, in.getInt());
             case 'C' -> new Commit(skip(in, 1 + Long.BYTES).getLong(), in.getLong() / 1_000 + EPOCH_2000_MS);
             case 'R' -> layout(in);
             case 'I', 'U', 'D' -> {
                 int table = in.getInt();
                 Values before = in.get(in.position()) == 'N' ? null : values(in);
-                yield new Row(table, kind == 'I', before, kind == 'D' ? null : values(in), bytes);
+                yield new Row(table, kind == 'I', before, kind == 'D' ? null : values(in), bytes, Row.Role.LOGGED);
             }
             case 'T' -> {
                 int count = in.getInt();

@@ -45,19 +45,28 @@ final class Publication {
                     ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid ORDER BY attnum)), '' ORDER BY t.oid) AS labels
                 FROM types JOIN pg_type t ON t.oid = type GROUP BY root),
             trees AS (
-                SELECT root, string_agg(link, ',' ORDER BY part) AS links, max(CASE
-                    WHEN c.relkind NOT IN ('r', 'p') THEN 'no plain table'
-                    WHEN k.indexrelid IS NULL THEN ?
-                    WHEN c.relpersistence <> 'p' THEN 'an unlogged table'
-                    WHEN NOT k.indimmediate THEN 'a deferrable primary key'
-                    WHEN c.relreplident NOT IN ('d', 'f') AND NOT k.indisreplident
-                        THEN format('another replica identity than the key; run: ALTER TABLE %s REPLICA IDENTITY DEFAULT', CAST(c.oid AS regclass))
-                    WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
-                        AND (attgenerated = 'v' OR c.relreplident = 'f' OR attnum = ANY (k.indkey)))
-                        THEN 'a generated column that is virtual, in the key, or under REPLICA IDENTITY FULL' END) AS obstacle,
+                SELECT root, string_agg(link, ',' ORDER BY part) AS links,
+                    max(flaw[1]) || COALESCE('; run: ' || string_agg('ALTER TABLE ' || CAST(c.oid AS regclass) || flaw[2], '; ' ORDER BY part), '') AS obstacle,
                     string_agg(concat(k.indkey, ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.indkey) ORDER BY attnum)), '')
                         FILTER (WHERE part = root) AS key_columns, string_agg(CAST(part AS text), ' ') AS members
-                FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary GROUP BY root)
+                FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary
+                LEFT JOIN pg_index i ON i.indrelid = part AND i.indisreplident,
+                    concat(' REPLICA IDENTITY ', CASE WHEN k.indimmediate THEN 'DEFAULT' ELSE 'FULL' END) identity,
+                    LATERAL (SELECT CASE
+                        WHEN c.relkind NOT IN ('r', 'p') THEN ARRAY['no plain table']
+                        WHEN k.indexrelid IS NULL THEN ARRAY[CAST(? AS text)]
+                        WHEN c.relpersistence <> 'p' THEN ARRAY['an unlogged table', ' SET LOGGED']
+                        WHEN c.relreplident = 'd' AND NOT k.indimmediate THEN ARRAY['a deferrable primary key is no replica identity', identity]
+                        WHEN c.relreplident NOT IN ('d', 'f') AND i.indexrelid IS NULL THEN ARRAY['no replica identity', identity]
+                        WHEN NOT k.indkey[0:k.indnkeyatts - 1] <@ i.indkey[0:i.indnkeyatts - 1] AND (part <> root OR c.relkind = 'p' OR c.reltuples > ?)
+                            THEN ARRAY['a large or partitioned table whose replica identity lacks the primary key', identity]
+                        WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
+                            AND (attgenerated = 'v' OR attnum = ANY (k.indkey) OR (c.relreplident = 'f' AND NOT k.indimmediate)))
+                            THEN ARRAY['a generated column that is virtual, in the key, or beside a deferrable key; make it a plain column']
+                        WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
+                            AND (c.relreplident = 'f' OR attnum = ANY (i.indkey)))
+                            THEN ARRAY['a generated column in the replica identity', identity] END) found (flaw)
+                GROUP BY root)
             SELECT n.nspname, c.relname, c.oid, format('%I.%I', n.nspname, c.relname), r.oid,
                 concat(labels, c.relhassubclass AND c.relkind = 'r',
                     ARRAY(SELECT oid FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p'),
@@ -205,7 +214,7 @@ final class Publication {
     private void read() throws SQLException {
         String present = sql.value("SELECT " + VisibleTransactions.SQL);
         if (!present.equals(snapshot)) {
-            tables = sql.rows(TABLES, TableVersion.NO_KEY, name).stream()
+            tables = sql.rows(TABLES, TableVersion.NO_KEY, IdentityIndex.ROWS_MAX, name).stream()
                     .collect(Collectors.toMap(
                             row -> TableName.in(row.get(0), row.get(1)),
                             row -> new Table(

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
+import java.util.stream.IntStream;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
@@ -103,7 +104,7 @@ final class PublishedTable {
 
     /** Returns the table for the rows of a layout. For a history, that has the layout's own columns, and else it is this one. */
     PublishedTable asOf(Message.Layout logged, Queries sql, BaseStatement driver) throws SQLException {
-        if (table.formerRows() == null || !accept(logged)) {
+        if (table.formerRows() == null || !accept(logged, true)) {
             return this;
         }
         if (former == null || !former.getKey().equals(logged)) {
@@ -197,9 +198,13 @@ final class PublishedTable {
                         .isOptional());
     }
 
-    /** Prepares for the rows of a layout. Returns whether they have their old and their new key. */
+    /**
+     * Prepares for the rows of a layout. Returns whether they have their old and their new key.
+     *
+     * @param isKeyed whether the old one does not depend on the replica identity
+     */
     @SuppressWarnings("ReferenceEquality") // Runs for each row.
-    boolean accept(Message.Layout next) {
+    boolean accept(Message.Layout next, boolean isKeyed) {
         if (next != layout) {
             layout = next;
             places = columns.stream()
@@ -207,7 +212,7 @@ final class PublishedTable {
                     .toArray();
         }
         for (int place : key) {
-            if (places[place] < 0 || !next.identity().get(places[place])) {
+            if (places[place] < 0 || !(isKeyed || next.identity().get(places[place]))) {
                 return false;
             }
         }
@@ -229,6 +234,19 @@ final class PublishedTable {
             }
         }
         return new Message.Values(texts, absent);
+    }
+
+    /** Returns the new values of an insert or update, as {@link #arrange} does. */
+    Message.Values after(Message.Row row) {
+        Message.Values values = arrange(Objects.requireNonNull(row.after()), row.before());
+        if (row.role() == Message.Row.Role.REMAINING) {
+            // The key keeps its texts for the lookup. The other columns may be null in the row that it finds.
+            values.absent().set(0, places.length);
+            IntStream.range(0, places.length)
+                    .filter(place -> Arrays.stream(key).noneMatch(part -> part == place))
+                    .forEach(place -> values.texts()[place] = null);
+        }
+        return values;
     }
 
     /** Returns null if the row lacks a part of it, as under another replica identity. */

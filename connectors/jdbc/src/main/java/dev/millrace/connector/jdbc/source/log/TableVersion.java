@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
 public record TableVersion(
         String identity, String definition, @Nullable String obstacle) {
 
-    public static final String NO_KEY = "no primary key";
+    public static final String NO_KEY = "no primary key; add one with ALTER TABLE ... ADD PRIMARY KEY";
 }
