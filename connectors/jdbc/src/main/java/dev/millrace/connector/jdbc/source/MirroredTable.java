@@ -54,6 +54,7 @@ final class MirroredTable {
     private static final String STATE = "state";
     private static final String IDENTITY = "identity";
     private static final String DEFINITION = "definition";
+    private static final String VALUES = "values";
     private static final String COLUMNS = "schema";
     private static final String REVISION = "revision";
 
@@ -66,6 +67,7 @@ final class MirroredTable {
 
     private final UnaryOperator<Schema> described;
     private final String identity;
+    private final String values;
     private final String columns;
     private final Header replaces;
     private long revision;
@@ -114,6 +116,7 @@ final class MirroredTable {
         this.identity = digest(name.parts()
                 + version.identity()
                 + keyColumns().stream().map(MirroredTable::identityOf).toList());
+        this.values = digest(name.parts() + (version.values().isEmpty() ? identity + version.definition() : version.values()));
         this.columns = digest(new TableDescription(records.schema(), List.of()).text());
         this.replaces = new ConnectHeaders()
                 .addString(Mirror.REPLACES, source.topic().name())
@@ -186,18 +189,20 @@ final class MirroredTable {
         // and needs them all.
         boolean isUnfinished =
                 !columns.equals(offset.get(COLUMNS)) && !State.EQUAL.name().equals(offset.get(STATE));
+        boolean keepsValues = values.equals(offset.get(VALUES));
+        boolean keepsIdentity = keepsValues || identity.equals(offset.get(IDENTITY));
         // Changes may have been sent under rewritten keys, such as 1 for 1.0, which the tombstones of the old ones
         // delete in a target.
-        boolean needsAll = isUnfinished || !identity.equals(offset.get(IDENTITY));
+        boolean needsAll = isUnfinished || !keepsIdentity;
         revision = offset.get(REVISION) instanceof Number last ? last.longValue() + (needsAll ? 1 : 0) : 0;
         records.factory().revise(revision);
-        if (!wasFollowed || !isLogged() || !identity.equals(offset.get(IDENTITY))) {
+        if (!wasFollowed || !isLogged() || !keepsIdentity) {
             isReplacement = !offset.isEmpty();
             return;
         }
         State before = State.valueOf(String.valueOf(offset.get(STATE)));
         Predicate<String> isStored = definition -> digest(definition).equals(offset.get(DEFINITION));
-        if (isStored.test(version.definition())
+        if (keepsValues || isStored.test(version.definition())
                 || (before == State.EQUAL && log.hasOnlyNewPartitions(name, isStored))) {
             state = before;
             progress = new HashMap<>(offset);
@@ -229,6 +234,8 @@ final class MirroredTable {
                 identity,
                 DEFINITION,
                 digest(version.definition()),
+                VALUES,
+                values,
                 COLUMNS,
                 columns,
                 REVISION,

@@ -54,7 +54,7 @@ final class Decoder {
     /** The last message but for remarks, if it was one. */
     private Message.@Nullable Layout lastLayout;
 
-    /** The table of the last layout, if that was of an unknown partition. The next look at the catalog may find it. */
+    /** The table of the last layout, if that was of an unknown partition or had other columns. The next look at the catalog may explain it. */
     private @Nullable LoggedTable doubted;
 
     private long aheadBytes;
@@ -188,7 +188,8 @@ final class Decoder {
                             .map(PublishedTable.Column::logged)
                             .toList()
                             .equals(layout.columns());
-            return fits || !followed.containsKey(layout.table()) ? null : new LogEvent.Altered();
+            doubted = fits ? null : followed.get(layout.table());
+            return doubted == null ? null : new LogEvent.Altered();
         }
         boolean isCounted = !(message instanceof Message.Row row && row.role() == Message.Row.Role.LEAVING);
         if (isCounted ? ++seen <= taken : seen < taken) {
@@ -213,9 +214,7 @@ final class Decoder {
     /** Returns null after the wait, or after some messages without an event. */
     @Nullable
     LogEvent next(SlotStream stream, long waitMs) throws SQLException, InterruptedException {
-        LogEvent event = doubted != null && lastLayout != null && isUnknownPartition(lastLayout.table(), doubted)
-                ? new LogEvent.Untold(List.of(doubted.name()))
-                : null;
+        LogEvent event = doubted == null || lastLayout == null ? null : unexplained(lastLayout, doubted);
         doubted = null;
         for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
             boolean wasAhead = !ahead.isEmpty();
@@ -227,6 +226,15 @@ final class Decoder {
             event = decode(message, stream);
         }
         return event;
+    }
+
+    /** Two columns that swap their names, and swap them back between two looks, leave the table's values as they were. */
+    private @Nullable LogEvent unexplained(Message.Layout layout, LoggedTable table) {
+        PublishedTable present = tables.get(layout.table());
+        boolean skipsChanges = isUnknownPartition(layout.table(), table);
+        return skipsChanges || (present != null && !present.hasColumnsOf(layout))
+                ? new LogEvent.Untold(List.of(table.name()), skipsChanges)
+                : null;
     }
 
     /** A partition's layout follows its table's. A partition that comes and goes between two looks leaves the table's version as it was. */

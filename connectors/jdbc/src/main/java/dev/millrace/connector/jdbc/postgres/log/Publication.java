@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
+import org.jspecify.annotations.Nullable;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -48,7 +49,8 @@ final class Publication {
                 SELECT root, string_agg(link, ',' ORDER BY part) AS links,
                     max(flaw[1]) || COALESCE('; run: ' || string_agg('ALTER TABLE ' || CAST(c.oid AS regclass) || flaw[2], '; ' ORDER BY part), '') AS obstacle,
                     string_agg(concat(k.indkey, ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.indkey) ORDER BY attnum)), '')
-                        FILTER (WHERE part = root) AS key_columns, string_agg(CAST(part AS text), ' ') AS members
+                        FILTER (WHERE part = root) AS key_columns, string_agg(CAST(part AS text), ' ') AS members,
+                    string_agg(CAST(i.indkey AS text), '') FILTER (WHERE part = root) AS identities
                 FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary
                 LEFT JOIN pg_index i ON i.indrelid = part AND i.indisreplident,
                     concat(' REPLICA IDENTITY ', CASE WHEN k.indimmediate THEN 'DEFAULT' ELSE 'FULL' END) identity,
@@ -77,7 +79,11 @@ final class Publication {
                         ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
                     WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
                 CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, CASE c.relkind WHEN 'p' THEN members END,
-                pg_get_userbyid(c.relowner), links
+                pg_get_userbyid(c.relowner), links,
+                concat(labels, c.relhassubclass AND c.relkind = 'r', identities,
+                    ARRAY(SELECT (oid, xmin) FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p'),
+                    ARRAY(SELECT (attname, atttypid, atttypmod) FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)),
+                c.relfilenode
             FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
@@ -102,6 +108,8 @@ final class Publication {
      * @param columns changes with its columns and its key
      * @param obstacle empty if the table may be published
      * @param links a text for the table and for each partition, the oldest first. A partition's begins with its number
+     * @param shape changes with the names and types of its columns, and with its key. A table that was another's partition meanwhile has a changed key
+     * @param origin the first of its files that had the present values
      */
     private record Table(
             String oid,
@@ -113,7 +121,34 @@ final class Publication {
             String key,
             String members,
             String owner,
-            List<String> links) {
+            List<String> links,
+            String shape,
+            String file,
+            String origin) {
+
+        /**
+         * A statement that rewrites values changes both a column and the file. SET DEFAULT changes only the first, and VACUUM FULL or a TRUNCATE
+         * only the second.
+         */
+        static Table of(List<String> row, @Nullable Table before) {
+            String columns = row.get(5);
+            String file = row.get(13);
+            boolean keepsValues = before != null && (before.columns.equals(columns) || before.file.equals(file));
+            return new Table(
+                    row.get(2),
+                    row.get(3),
+                    row.get(4),
+                    columns,
+                    row.get(6),
+                    !row.get(7).isEmpty(),
+                    row.get(8),
+                    row.get(9),
+                    row.get(10),
+                    List.of(row.get(11).split(",", -1)),
+                    row.get(12),
+                    file,
+                    keepsValues ? before.origin : file);
+        }
 
         boolean isPublished() {
             return !entry.isEmpty();
@@ -137,6 +172,7 @@ final class Publication {
     private final boolean isReadOnly;
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
+    private @Nullable Map<TableName, TableVersion> versions;
     private String snapshot = "";
     private String lastOwner = "";
 
@@ -165,19 +201,27 @@ final class Publication {
     }
 
     Map<TableName, TableVersion> lastVersions() {
+        if (versions == null) {
+            versions = describe();
+        }
+        return versions;
+    }
+
+    private Map<TableName, TableVersion> describe() {
         List<Table> unpublished = wanted(table -> !table.isPublished());
         String missing = isUnfinished
                 ? "locked for now"
                 : "not published; as " + entitled(unpublished) + ", run: ALTER PUBLICATION " + name + " ADD TABLE "
                         + list(unpublished);
-        Map<TableName, TableVersion> versions = new HashMap<>();
-        tables.forEach((key, table) -> versions.put(
+        Map<TableName, TableVersion> described = new HashMap<>();
+        tables.forEach((key, table) -> described.put(
                 key,
                 new TableVersion(
                         table.oid() + " " + table.key(),
                         table.definition(table.links().size()),
+                        String.join(" ", table.oid(), table.entry(), table.origin(), table.links() + table.shape()),
                         !table.obstacle().isEmpty() ? table.obstacle() : table.isPublished() ? null : missing)));
-        return versions;
+        return described;
     }
 
     /** See {@link ChangeLog#hasOnlyNewPartitions}. */
@@ -217,17 +261,8 @@ final class Publication {
             tables = sql.rows(TABLES, TableVersion.NO_KEY, IdentityIndex.ROWS_MAX, name).stream()
                     .collect(Collectors.toMap(
                             row -> TableName.in(row.get(0), row.get(1)),
-                            row -> new Table(
-                                    row.get(2),
-                                    row.get(3),
-                                    row.get(4),
-                                    row.get(5),
-                                    row.get(6),
-                                    !row.get(7).isEmpty(),
-                                    row.get(8),
-                                    row.get(9),
-                                    row.get(10),
-                                    List.of(row.get(11).split(",", -1)))));
+                            row -> Table.of(row, tables.get(TableName.in(row.get(0), row.get(1))))));
+            versions = null;
             lastOwner = owner();
             snapshot = present;
         }
@@ -255,6 +290,7 @@ final class Publication {
     /** Publishes these tables and no others, as far as the user may. Each statement locks one table, so none can deadlock. */
     void select(Set<TableName> names) throws SQLException {
         selected = names;
+        versions = null;
         read();
         // The tables' owner could not add them to an empty publication of this user.
         boolean ownsNone =
