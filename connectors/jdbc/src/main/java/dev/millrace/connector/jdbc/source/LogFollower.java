@@ -451,7 +451,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
      * for a reading, no batch is a true state anyway, and describing the tables after each alteration would delay the readings.
      */
     private void refreshIfAltered() throws SQLException, InterruptedException {
-        mayBeAltered |= isWhole && log.mayHaveNewVersions();
+        if (isWhole) {
+            mayBeAltered |= log.mayHaveNewVersions();
+            log.hiddenAlterations().forEach(name -> onUntold(name, false));
+        }
         if (mayBeAltered && tables.all().stream().noneMatch(this::isQueued)) {
             refresh();
         }

@@ -1,5 +1,8 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
+import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.Map;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,17 +16,27 @@ import org.jspecify.annotations.Nullable;
 final class CatalogWatch {
 
     /**
-     * A table's row gets another xmin when the table is rewritten, renamed, attached or detached, or gets a column. The far larger catalog of
-     * columns is left out, since its other changes keep all values.
+     * A table's row gets another xmin when the table is rewritten, renamed, attached or detached, or gets a column. Only a column's own row
+     * shows that it has taken another's name. That catalog is far larger, so only the rows count that the last look may have missed.
      */
     private static final String QUERY = "SELECT " + VisibleTransactions.SQL + """
             , concat(count(*), ' ', sum(CAST(CAST(version AS text) AS bigint))) FROM (
                 SELECT xmin FROM pg_class
                 WHERE oid >= 16384 AND relkind IN ('r', 'p') AND (relispartition OR oid IN (SELECT prrelid FROM pg_publication_rel))
+                UNION ALL SELECT xmin FROM pg_attribute
+                WHERE attrelid >= 16384 AND attnum > 0 AND age(xmin) <= (SELECT age(CAST(? AS xid))) AND attrelid IN (SELECT prrelid FROM pg_publication_rel)
                 UNION ALL SELECT xmin FROM pg_enum
                 UNION ALL SELECT xmin FROM pg_namespace) entries (version)""";
 
-    /** The pauses double up to this one. The mirror then goes on, since it may itself be the standby for which a commit waits. */
+    /** A transaction keeps its locks until queries see it. Lists the tables that such ones may have altered, and 0 for an enum. */
+    private static final String LOCKED = """
+            SELECT COALESCE(CAST(relid AS oid), l.relation, 0)
+            FROM pg_locks own JOIN pg_locks l USING (virtualtransaction) LEFT JOIN pg_partition_ancestors(l.relation) ON true
+            WHERE own.granted AND CAST(own.transactionid AS text) = ANY (CAST(? AS text[])) AND CASE l.locktype
+                WHEN 'relation' THEN l.mode IN ('AccessExclusiveLock', 'ShareUpdateExclusiveLock')
+                WHEN 'object' THEN l.mode = 'ExclusiveLock' END""";
+
+    /** The pauses double up to this one. The locks then decide, since the mirror may itself be the standby for which a commit waits. */
     private static final long PAUSE_MS_MAX = 128;
 
     private final Queries sql;
@@ -33,6 +46,7 @@ final class CatalogWatch {
 
     private @Nullable VisibleTransactions seen;
     private String checksum = "";
+    private List<String> locked = List.of();
 
     CatalogWatch(Queries sql) {
         this.sql = sql;
@@ -49,12 +63,29 @@ final class CatalogWatch {
         String before = checksum;
         for (long pauseMs = 0; !unseen.isEmpty() && pauseMs <= PAUSE_MS_MAX; pauseMs = Math.max(1, 2 * pauseMs)) {
             TimeUnit.MILLISECONDS.sleep(pauseMs);
-            List<String> row = sql.rows(QUERY).get(0);
-            seen = VisibleTransactions.parse(row.get(0));
-            checksum = row.get(1);
-            unseen.removeIf(seen::include);
+            look();
         }
-        unseen.clear();
+        locked = List.of();
+        if (!unseen.isEmpty()) {
+            locked = sql.column(LOCKED, (Object) unseen.stream().map(Integer::toUnsignedString).toArray(String[]::new));
+            look(); // A transaction may have lost its locks just before.
+            unseen.clear();
+        }
         return !checksum.equals(before);
+    }
+
+    private void look() throws SQLException {
+        List<String> row = sql.rows(QUERY, Integer.toUnsignedString(seen == null ? unseen.get(0) : seen.oldestUnseen())).get(0);
+        seen = VisibleTransactions.parse(row.get(0));
+        checksum = row.get(1);
+        unseen.removeIf(seen::include);
+    }
+
+    /** Returns those of the tables that a transaction may have altered which the last {@link #hasChanged} could not see. */
+    List<TableName> hiddenAlterations(Map<Integer, LoggedTable> tables) {
+        return locked.isEmpty() ? List.of() : tables.entrySet().stream()
+                .filter(table -> locked.contains("0") || locked.contains(Integer.toUnsignedString(table.getKey())))
+                .map(table -> table.getValue().name())
+                .toList();
     }
 }

@@ -86,6 +86,10 @@ final class Decoder {
         return catalog;
     }
 
+    List<TableName> hiddenAlterations() {
+        return catalog.hiddenAlterations(followed);
+    }
+
     InexactRows inexact() {
         return inexact;
     }

@@ -168,6 +168,11 @@ public final class PostgresLog implements ChangeLog {
         return decoder().catalog().hasChanged();
     }
 
+    @Override
+    public List<TableName> hiddenAlterations() {
+        return decoder().hiddenAlterations();
+    }
+
     private void requireSamePublication() throws SQLException {
         if (decoder != null
                 && !publicationVersion.equals(session().publication().version())) {

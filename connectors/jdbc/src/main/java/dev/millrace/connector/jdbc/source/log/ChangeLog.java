@@ -46,6 +46,11 @@ public interface ChangeLog extends AutoCloseable {
         return false;
     }
 
+    /** Returns the tables that may have been altered by transactions which the log has, and the last {@link #mayHaveNewVersions} could not see yet. */
+    default List<TableName> hiddenAlterations() {
+        return List.of();
+    }
+
     /** Makes the server log these tables, as far as that is safe. Called again after each change of the {@link #versions}. */
     void select(Set<TableName> tables) throws SQLException;
 
