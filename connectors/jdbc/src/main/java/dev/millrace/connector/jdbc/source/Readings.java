@@ -259,7 +259,8 @@ final class Readings {
                         .map(table -> new TableLoader.Load(
                                 table.newRecords(), table.progress, isFirst ? table.offset() : Map.of()))
                         .toList(),
-                isFirst ? snapshot : List.of());
+                isFirst ? snapshot : List.of(),
+ !read.get(0).isLogged());
         return after(rows::isDone, this::check);
     }
 

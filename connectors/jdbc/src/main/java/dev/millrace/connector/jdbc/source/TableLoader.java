@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import java.util.function.BiConsumer;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.KeysetRows;
@@ -67,22 +68,42 @@ final class TableLoader implements AutoCloseable {
         });
     }
 
-    /** @param snapshot the statements that begin each transaction */
-    Future<?> start(List<Load> loads, List<String> snapshot) {
+    /**
+     * @param snapshot the statements that begin each transaction
+     * @param holdsSnapshot whether all tables are read in one transaction, since no log corrects their rows
+     */
+    Future<?> start(List<Load> loads, List<String> snapshot, boolean holdsSnapshot) {
         isCancelled = false;
         return thread.submit(() -> {
             Relations open =
                     relations == null ? config.relationsOf(Database.connect(config.connection, 0, contact)) : relations;
             relations = open;
-            for (Load load : loads) {
-                open.session().beginWith(snapshot);
-                try {
-                    read(open, load);
-                } catch (JdbiException | ConnectException e) {
-                    throw UnreadableException.about(load.records().subject(), open.database(), e);
+            Session session = open.session();
+            session.beginWith(snapshot);
+            try {
+                if (holdsSnapshot) {
+                    session.holdSnapshot();
                 }
+                forEach(open, loads, this::read);
+                if (session.hasLostSnapshot()) {
+                    throw new ConnectException("the connection broke during a comparison, which is begun again");
+                }
+            } finally {
+                session.releaseSnapshot();
             }
+            session.beginWith(List.of()); // The checks need the present catalog and policies.
+            forEach(open, loads, this::finish);
         });
+    }
+
+    private static void forEach(Relations open, List<Load> loads, BiConsumer<Relations, Load> work) {
+        for (Load load : loads) {
+            try {
+                work.accept(open, load);
+            } catch (JdbiException | ConnectException e) {
+                throw UnreadableException.about(load.records().subject(), open.database(), e);
+            }
+        }
     }
 
     private void read(Relations open, Load load) {
@@ -105,13 +126,17 @@ final class TableLoader implements AutoCloseable {
         for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
             scan.step();
         }
-        session.beginWith(List.of()); // Leaves the snapshot: its queries obey the present policies.
+    }
+
+    private void finish(Relations open, Load load) {
+        RelationRecords records = load.records();
         records.planner().requireLostKey(open);
         security.check(open, records);
         boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
         if (isEmpty
                 && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
                 && !records.schema().fields().isEmpty()) {
+            Map<String, String> partition = records.planner().plan(Instant.EPOCH).get(0).partitions().get(0);
             batches.accept(
                     SourceEvent.ofRows(List.of(records.factory().ofDefinition(partition, Map.of(), records.schema()))));
         }
