@@ -112,6 +112,19 @@ class MariaDbLogTest extends LogFixture {
         assertThat(words(run())).isEqualTo("READ_AMID_CHANGES c=3 COMPARE_ASIDE");
     }
 
+    @Test
+    void statements_that_change_no_value_cause_no_reading() {
+        run();
+        Awaitility.await().until(() -> !database.select("select now()").mapTo(String.class).one().equals(creationTime()));
+
+        sql("alter table t alter v set default 7, comment 'c'", "create index i on t (v)", "update t set v = default where id = 'a'");
+        assertThat(words(until("a=7"))).isEqualTo("a=7");
+
+        source.close();
+        sql("alter table t alter v drop default", "update t set v = 8 where id = 'a'");
+        assertThat(words(run())).isEqualTo("a=8");
+    }
+
     private void createPartitions() {
         sql(
                 "create or replace table t (id int primary key, v int) partition by range (id) (partition a values less than (10), partition b values less than (20))",

@@ -61,6 +61,7 @@ final class Layouts {
     private Set<TableName> selected = Set.of();
     private @Nullable Cascades cascades;
     private @Nullable Map<TableName, List<Long>> partitionIds;
+    private boolean idsFitEngines;
     private Place readAt = Place.NONE;
     private long readNanos = System.nanoTime();
     private long movedNanos = readNanos;
@@ -102,23 +103,32 @@ final class Layouts {
                     (row, context) -> row.getString(1)));
             selected.forEach(table -> databases.add(table.parts().get(0)));
             tables = new HashMap<>();
+            databases.forEach(database -> tables.putAll(read("", database)));
             Map<TableName, Storage> before = engines;
-            engines = new HashMap<>();
-            for (String database : databases) {
-                tables.putAll(read("", database));
-                server.list(
-                                ENGINES,
-                                (row, context) -> Map.entry(
-                                        row.getString(1),
-                                        new Storage(row.getString(2), row.getString(3), row.getBoolean(4))),
-                                database)
-                        .forEach(table -> engines.put(TableName.in(database, table.getKey()), table.getValue()));
+            engines = readEngines(databases);
+            if (partitionIds == null || !engines.equals(before)) {
+                // The server visits all its tables for these numbers. They count only together with the times of creation that they belong to.
+                partitionIds = PartitionIds.read(server);
+                idsFitEngines = engines.equals(readEngines(databases));
             }
-            partitionIds = engines.equals(before) ? partitionIds : null;
             readAt = end;
             readNanos = nowNanos;
         }
         return tables;
+    }
+
+    private Map<TableName, Storage> readEngines(Set<String> databases) {
+        Map<TableName, Storage> found = new HashMap<>();
+        for (String database : databases) {
+            server.list(
+                            ENGINES,
+                            (row, context) -> Map.entry(
+                                    row.getString(1),
+                                    new Storage(row.getString(2), row.getString(3), row.getBoolean(4))),
+                            database)
+                    .forEach(table -> found.put(TableName.in(database, table.getKey()), table.getValue()));
+        }
+        return found;
     }
 
     /** Reads one table of any database. */
@@ -182,7 +192,7 @@ final class Layouts {
         Map<TableName, TableVersion> versions = new HashMap<>();
         present()
                 .forEach((table, layout) -> versions.put(
-                        table, new TableVersion("", definition(table, partitionIds(table)), obstacle(table, layout))));
+                        table, new TableVersion("", definition(table, partitionIds(table)), values(table, layout), obstacle(table, layout))));
         return versions;
     }
 
@@ -204,15 +214,17 @@ final class Layouts {
                 .anyMatch(count -> isFormer.test(definition(table, ids.subList(0, count))));
     }
 
-    /** The server visits all its tables for these numbers, so they are kept until the catalog changes. */
     private List<Long> partitionIds(TableName table) {
-        if (!engines.getOrDefault(table, Storage.USUAL).isPartitioned()) {
-            return List.of();
-        }
-        if (partitionIds == null) {
-            partitionIds = PartitionIds.read(server);
-        }
-        return partitionIds.getOrDefault(server.folded(table), List.of());
+        return engines.getOrDefault(table, Storage.USUAL).isPartitioned() ? ids(table) : List.of();
+    }
+
+    private List<Long> ids(TableName table) {
+        return partitionIds == null ? List.of() : partitionIds.getOrDefault(server.folded(table), List.of());
+    }
+
+    /** Each ALTER TABLE changes the time of creation, but only a rebuilt or restored table has another number. */
+    private String values(TableName table, Layout layout) {
+        return idsFitEngines && !ids(table).isEmpty() ? layout.digest() + ids(table) : "";
     }
 
     private @Nullable String obstacle(TableName table, Layout layout) {

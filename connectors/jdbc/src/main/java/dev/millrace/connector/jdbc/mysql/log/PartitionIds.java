@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the numbers that InnoDB gives to partitions. A restored table gets new ones, while ADD PARTITION keeps those of the others. */
+/** Reads the numbers that InnoDB gives to partitions, and to tables without any. A restored table gets new ones, while ADD PARTITION and SET DEFAULT keep them. */
 final class PartitionIds {
-    private static final Pattern NAME = Pattern.compile("(?i)(.+?)/(.+?)#p#.*");
+    private static final Pattern NAME = Pattern.compile("(?i)(.+?)/(.+?)(#p#.*)?");
 
     /** InnoDB spells a-b as in the names of its files: a@002db. */
     private static final Pattern ESCAPE = Pattern.compile("@(00\\p{XDigit}{2})");

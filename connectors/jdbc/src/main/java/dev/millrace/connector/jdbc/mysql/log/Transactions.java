@@ -290,7 +290,7 @@ final class Transactions {
             case XA_ROLLBACK -> prepared.remove(statement.subject());
             case TRUNCATE -> onTruncate(Set.of(tables.folded(statement.table())), event);
             case CREATE_TABLE -> onDefinition(statement, tables.folded(statement.table())::equals);
-            case KEEPS_ROWS, NEW_PARTITION -> ready.add(new LogEvent.Altered());
+            case KEEPS_ROWS, KEEPS_VALUES, NEW_PARTITION -> ready.add(new LogEvent.Altered());
             case DEFINITION -> onDefinition(statement, statement.mayName());
             case CREATE_FROM_QUERY -> {
                 onDefinition(statement, table -> true);

@@ -23,6 +23,9 @@ class LoggedStatementTest {
             alter table t add partition_id int                  | DEFINITION
             alter table t reorganize partition a into (partition b values in (1)) | DEFINITION
             analyze delete from t                               | WRITE
+        alter table t alter v set default 'a,''b', comment = 'c'; | KEEPS_VALUES
+        alter table t alter v drop default, modify v int    | DEFINITION
+        alter table t comment 'c' drop partition p          | DEFINITION
         SELECT f()                                          | WRITE
         """)
     void a_statement_has_a_kind(String sql, LoggedStatement.Kind kind) {
