@@ -218,8 +218,10 @@ class PostgresWholeTransactionsTest extends LogFixture {
     @ValueSource(
             strings = {
                 "create table t (id int primary key deferrable, v int)",
+                "create table t (id int primary key deferrable, v int generated always as (id) stored)",
                 "create unlogged table t (id int primary key, v int)",
-                "create table t (id int primary key deferrable, v int) partition by list (id); create table p partition of t default",
+                "create table t (id int primary key deferrable, v int) partition by list (id); create table p partition of t default;"
+ + " alter table t replica identity full; alter table p replica identity full",
                 "create table t (id int primary key, v int); alter table t replica identity nothing",
                 "create table t (id int primary key, v int generated always as (id) stored); alter table t replica identity full",
                 INDEXED + "; update pg_class set reltuples = 1e6 where relname = 't'"

@@ -256,6 +256,7 @@ final class Decoder {
     private @Nullable LogEvent change(Message.Row row, LoggedTable described, SlotStream stream)
             throws SQLException, InterruptedException {
         Message.Layout layout = Objects.requireNonNull(layouts.get(row.table()));
+        Lookups.Wanted known = completed.isEmpty() ? null : completed.remove(row);
         PublishedTable table = asOf(layout, described);
         if (table == null || !table.accept(layout, row.role() != Message.Row.Role.LOGGED && !described.isFormer())) {
             return null;
@@ -270,7 +271,7 @@ final class Decoder {
         long bytes = row.bytes();
         if (after != null && !after.absent().isEmpty()) {
             Lookups.Wanted wanted =
-                    completed.containsKey(row) ? completed.remove(row) : lookUp(table, row.table(), after, stream);
+                    known != null ? known : lookUp(table, row.table(), after, stream);
             if (wanted == null) {
                 return null;
             }

@@ -82,7 +82,8 @@ final class IdentityIndex {
         }
         int[] indexPlaces = layout.places(index);
         int[] keyPlaces = layout.places(key);
-        String oldKey = row.isInsert() ? null : remove(row.text(true, indexPlaces));
+        String oldIdentity = row.isInsert() ? null : row.text(true, indexPlaces);
+        String oldKey = remove(oldIdentity);
         String identity = row.text(false, indexPlaces);
         String newKey = row.text(false, keyPlaces);
         if (identity != null && newKey != null) {
@@ -91,7 +92,7 @@ final class IdentityIndex {
         if (row.isInsert()) {
             return row.with(null, Message.Row.Role.KEYED);
         }
-        if (oldKey == null && isRead && commitLsn >= readAtLsn && !hasWarned) {
+        if (oldKey == null && oldIdentity != null && commitLsn >= readAtLsn && !hasWarned) {
             hasWarned = true;
             Code.NO_CHANGE_LOG.warn(
                     "The log lacks the old keys of {}, and memory holds only some, so its changes cause readings; run: ALTER TABLE {} REPLICA IDENTITY FULL",

@@ -27,6 +27,7 @@ final class Publication {
      * primary key was dropped, rows may have shared a key.
      *
      * <p>The server refuses the application's updates of a published table that has no replica identity, or a generated column in it.
+     * A deferrable key is none, and a new partition does not inherit another.
      */
     private static final String TABLES = """
             WITH RECURSIVE parts (root, part, link) AS (
@@ -58,13 +59,18 @@ final class Publication {
                         WHEN c.relkind NOT IN ('r', 'p') THEN ARRAY['no plain table']
                         WHEN k.indexrelid IS NULL THEN ARRAY[CAST(? AS text)]
                         WHEN c.relpersistence <> 'p' THEN ARRAY['an unlogged table', ' SET LOGGED']
+                        WHEN NOT k.indimmediate AND (part <> root OR c.relkind = 'p' OR EXISTS (
+                                SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped AND i.indexrelid IS NULL))
+                            THEN ARRAY['a deferrable primary key, with partitions or generated columns', (
+                                SELECT format(' DROP CONSTRAINT %I, ADD %s', conname, split_part(pg_get_constraintdef(oid), ' DEFERRABLE', 1))
+                                FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p' AND conparentid = 0)]
                         WHEN c.relreplident = 'd' AND NOT k.indimmediate THEN ARRAY['a deferrable primary key is no replica identity', identity]
                         WHEN c.relreplident NOT IN ('d', 'f') AND i.indexrelid IS NULL THEN ARRAY['no replica identity', identity]
                         WHEN NOT k.indkey[0:k.indnkeyatts - 1] <@ i.indkey[0:i.indnkeyatts - 1] AND (part <> root OR c.relkind = 'p' OR c.reltuples > ?)
                             THEN ARRAY['a large or partitioned table whose replica identity lacks the primary key', identity]
                         WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
-                            AND (attgenerated = 'v' OR attnum = ANY (k.indkey) OR (c.relreplident = 'f' AND NOT k.indimmediate)))
-                            THEN ARRAY['a generated column that is virtual, in the key, or beside a deferrable key; make it a plain column']
+                            AND (attgenerated = 'v' OR attnum = ANY (k.indkey)))
+                            THEN ARRAY['a generated column that is virtual or in the key; make it a plain column']
                         WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
                             AND (c.relreplident = 'f' OR attnum = ANY (i.indkey)))
                             THEN ARRAY['a generated column in the replica identity', identity] END) found (flaw)

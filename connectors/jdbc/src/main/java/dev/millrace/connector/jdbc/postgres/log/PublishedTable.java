@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
-import java.util.stream.IntStream;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
@@ -245,11 +244,7 @@ final class PublishedTable {
     Message.Values after(Message.Row row) {
         Message.Values values = arrange(Objects.requireNonNull(row.after()), row.before());
         if (row.role() == Message.Row.Role.REMAINING) {
-            // The key keeps its texts for the lookup. The other columns may be null in the row that it finds.
-            values.absent().set(0, places.length);
-            IntStream.range(0, places.length)
-                    .filter(place -> Arrays.stream(key).noneMatch(part -> part == place))
-                    .forEach(place -> values.texts()[place] = null);
+            values.absent().set(0, places.length); // The key too, since a table may have no other column.
         }
         return values;
     }

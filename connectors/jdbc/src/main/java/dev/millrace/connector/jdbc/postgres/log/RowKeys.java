@@ -21,8 +21,7 @@ final class RowKeys {
 
     /** Lists the tables with a deferrable key, without a name, and the columns of each identity index. */
     private static final String QUERY = """
-            SELECT CAST(COALESCE(relid, indrelid) AS oid), '' FROM pg_index LEFT JOIN pg_partition_ancestors(indrelid) ON true
-            WHERE indisprimary AND NOT indimmediate
+            SELECT indrelid, '' FROM pg_index WHERE indisprimary AND NOT indimmediate
             UNION ALL
             SELECT indrelid, attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = ANY (indkey[0:indnkeyatts - 1])
             WHERE indisreplident""";
@@ -91,15 +90,17 @@ final class RowKeys {
         if (Objects.equals(left, taken)) {
             return row;
         }
-        boolean mayBeShared = left != null && arrivalLsns[slot(left)] == commitLsn;
         if (taken != null) {
             arrivalLsns[slot(taken)] = commitLsn;
         }
-        if (!mayBeShared || row.before() == null) {
+        if (left == null || row.before() == null || arrivalLsns[slot(left)] != commitLsn) {
             return row;
         }
-        var wanted = new Message.Values(row.before().texts(), new BitSet());
-        remaining = new Row(row.table(), false, null, wanted, row.bytes(), Row.Role.REMAINING);
+        var wanted = new Message.Values(new byte[row.before().texts().length][], new BitSet());
+        for (int place : key) {
+            wanted.texts()[place] = row.before().texts()[place];
+        }
+        remaining = new Row(row.table(), false, null, wanted, left.length(), Row.Role.REMAINING);
         return row.with(row.before(), Row.Role.LEAVING);
     }
 
