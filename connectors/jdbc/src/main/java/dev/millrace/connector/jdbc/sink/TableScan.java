@@ -185,6 +185,10 @@ final class TableScan implements AutoCloseable {
             if (sharesConnection) {
                 statement.closeOnCompletion();
             }
+            // The expected texts are in the database's own styles, so those stay as for a user's query.
+            for (String sql : dialect.reading().setUpSnapshot(true)) {
+                statement.execute(sql);
+            }
             statement.setFetchSize(pageRows);
             result = statement.executeQuery(hasPages ? query + afterLast + " ORDER BY " + locator.get(0) : query);
         }
