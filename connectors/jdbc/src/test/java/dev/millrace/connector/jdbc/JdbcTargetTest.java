@@ -131,10 +131,13 @@ class JdbcTargetTest {
     @Tag("long")
     void values_are_compared_exactly_whatever_postgresql_has_set() {
         try (TestSink sink = TestSink.on(TestDatabase.POSTGRESQL)) {
-            String alter = "ALTER DATABASE " + sink.texts("SELECT current_database()").get(0);
-            sink.database.execute(alter + " SET extra_float_digits = -3; " + alter + " SET IntervalStyle = sql_standard");
+            String alter =
+                    "ALTER DATABASE " + sink.texts("SELECT current_database()").get(0);
+            sink.database.execute(
+                    alter + " SET extra_float_digits = -3; " + alter + " SET IntervalStyle = sql_standard");
             sink.database.execute("CREATE TABLE orders AS SELECT pi() AS price, INTERVAL '-1 day -2 hours' AS shift");
-            var record = TestSink.record(0, "price", Schema.FLOAT64_SCHEMA, Math.PI, "shift", Schema.STRING_SCHEMA, "-1 days -02:00:00");
+            var record = TestSink.record(
+                    0, "price", Schema.FLOAT64_SCHEMA, Math.PI, "shift", Schema.STRING_SCHEMA, "-1 days -02:00:00");
 
             try (var comparison = new TargetComparison(new JdbcSinkConnector(), sink.settings(), List.of(record))) {
                 assertThat(comparison.differences()).isEmpty();

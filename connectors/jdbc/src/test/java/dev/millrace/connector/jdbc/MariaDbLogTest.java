@@ -115,9 +115,15 @@ class MariaDbLogTest extends LogFixture {
     @Test
     void statements_that_change_no_value_cause_no_reading() {
         run();
-        Awaitility.await().until(() -> !database.select("select now()").mapTo(String.class).one().equals(creationTime()));
+        Awaitility.await().until(() -> !database.select("select now()")
+                .mapTo(String.class)
+                .one()
+                .equals(creationTime()));
 
-        sql("alter table t alter v set default 7, comment 'c'", "create index i on t (v)", "update t set v = default where id = 'a'");
+        sql(
+                "alter table t alter v set default 7, comment 'c'",
+                "create index i on t (v)",
+                "update t set v = default where id = 'a'");
         assertThat(words(until("a=7"))).isEqualTo("a=7");
 
         source.close();

@@ -36,7 +36,8 @@ class MariaDbSourceTest extends ConcurrentSourceSuite {
     @Test
     void reads_all_rows_whatever_limit_its_session_begins_with() {
         sql("create table notes (id int)", "insert into notes values (1), (2), (3)");
-        source.set("connection.url=" + url + "&sessionVariables=sql_select_limit=2", "mode=bulk", "poll.interval.ms=-1");
+        source.set(
+                "connection.url=" + url + "&sessionVariables=sql_select_limit=2", "mode=bulk", "poll.interval.ms=-1");
 
         assertThat(ids(source.start().readAll())).containsExactly(1, 2, 3);
     }

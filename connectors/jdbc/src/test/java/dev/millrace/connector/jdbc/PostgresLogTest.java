@@ -560,7 +560,9 @@ class PostgresLogTest extends LogFixture {
     @Test
     void a_query_keeps_the_interval_style_of_its_database_and_its_intervals_keep_their_sign() {
         sql("alter database " + value("current_database()") + " set IntervalStyle = sql_standard");
-        source.set("topic.prefix=q", "query=select i v, array[i] a, i::text s from (values (interval '-1 2:00:00')) x (i)");
+        source.set(
+                "topic.prefix=q",
+                "query=select i v, array[i] a, i::text s from (values (interval '-1 2:00:00')) x (i)");
 
         SourceRecord row = source.start().readAll().stream()
                 .filter(record -> record.topic() != null)

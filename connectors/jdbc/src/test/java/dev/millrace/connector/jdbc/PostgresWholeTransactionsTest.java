@@ -1,27 +1,27 @@
 package dev.millrace.connector.jdbc;
 
-import org.junit.jupiter.api.AfterEach;
-import org.slf4j.Logger;
-import dev.millrace.rows.contract.problem.WarningListener;
-import dev.millrace.rows.contract.problem.Problem;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.awaitility.Awaitility;
 import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.Logger;
 
 /** A mirror's groups end at states that the database has had, also where the log lacks a value, a key or a statement. */
 @Tag("long")
@@ -82,7 +82,10 @@ class PostgresWholeTransactionsTest extends LogFixture {
 
     private void stop() {
         source.close();
-        Awaitility.await().until(() -> holds("not exists (select from pg_replication_slots where active and database = current_database())"));
+        Awaitility.await()
+                .until(
+                        () -> holds(
+                                "not exists (select from pg_replication_slots where active and database = current_database())"));
     }
 
     @Test
@@ -99,13 +102,17 @@ class PostgresWholeTransactionsTest extends LogFixture {
         // The task reads only a few batches ahead of its worker.
         Awaitility.await().until(() -> source.delayMs() > 1_500);
 
-        assertThat(apply(catchUp()).stream().map(states::indexOf)).doesNotContain(-1).endsWith(2);
+        assertThat(apply(catchUp()).stream().map(states::indexOf))
+                .doesNotContain(-1)
+                .endsWith(2);
     }
 
     @Test
     void a_row_that_never_rests_is_a_problem_of_its_table_until_it_does() {
         List<String> problems = listenToProblems();
-        follow("create table t (id int primary key, n int, v int generated always as (n) stored)", "insert into t values (1, 0)");
+        follow(
+                "create table t (id int primary key, n int, v int generated always as (n) stored)",
+                "insert into t values (1, 0)");
 
         // Each lookup waits for the lock of the next change, and so finds its value.
         try (Handle writer = session()) {
@@ -184,14 +191,18 @@ class PostgresWholeTransactionsTest extends LogFixture {
         for (int v = 10; v < 300; v++) {
             int id = 1 + random.nextInt(12);
             int other = 1 + random.nextInt(12);
-            sql(switch (random.nextInt(4)) {
-                case 0 -> "delete from t where id = %d; insert into t values (%d, %d)".formatted(id, id, v);
-                case 1 -> "update t set v = %d where id = %d".formatted(v, id);
-                case 2 -> "delete from t where id = %d; update t set id = %d where id = %d".formatted(other, other, id);
-                default -> creation.equals(INDEXED)
-                        ? "update t set id = id where id = " + id
-                        : "update t set id = %d - id where id in (%d, %d)".formatted(id + other, id, other);
-            });
+            sql(
+                    switch (random.nextInt(4)) {
+                        case 0 -> "delete from t where id = %d; insert into t values (%d, %d)".formatted(id, id, v);
+                        case 1 -> "update t set v = %d where id = %d".formatted(v, id);
+                        case 2 ->
+                            "delete from t where id = %d; update t set id = %d where id = %d"
+                                    .formatted(other, other, id);
+                        default ->
+                            creation.equals(INDEXED)
+                                    ? "update t set id = id where id = " + id
+                                    : "update t set id = %d - id where id in (%d, %d)".formatted(id + other, id, other);
+                    });
             states.add(table());
         }
         List<SourceRecord> records = catchUp();
@@ -204,14 +215,18 @@ class PostgresWholeTransactionsTest extends LogFixture {
     void an_identity_index_gives_the_old_keys_except_for_changes_before_the_start() {
         follow(INDEXED, "insert into t values (1, 1), (2, 2)");
 
-        sql("update t set id = 3 where id = 1", "update t set id = 4, v = 4 where id = 3", "delete from t where id = 2");
+        sql(
+                "update t set id = 3 where id = 1",
+                "update t set id = 4, v = 4 where id = 3",
+                "delete from t where id = 2");
         assertThat(words(catchUp())).startsWith("-1 3=1 -3 4=4 -2 0=end");
 
         stop();
         sql("update t set id = 5");
         List<SourceRecord> records = run();
         assertThat(words(records)).isEqualTo("READ_AMID_CHANGES 5=4 COMPARE_ASIDE");
-        assertThat(records).anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
+        assertThat(records)
+                .anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
     }
 
     @ParameterizedTest
@@ -221,7 +236,7 @@ class PostgresWholeTransactionsTest extends LogFixture {
                 "create table t (id int primary key deferrable, v int generated always as (id) stored)",
                 "create unlogged table t (id int primary key, v int)",
                 "create table t (id int primary key deferrable, v int) partition by list (id); create table p partition of t default;"
- + " alter table t replica identity full; alter table p replica identity full",
+                        + " alter table t replica identity full; alter table p replica identity full",
                 "create table t (id int primary key, v int); alter table t replica identity nothing",
                 "create table t (id int primary key, v int generated always as (id) stored); alter table t replica identity full",
                 INDEXED + "; update pg_class set reltuples = 1e6 where relname = 't'"
@@ -251,7 +266,8 @@ class PostgresWholeTransactionsTest extends LogFixture {
 
         sql("alter table t " + change + "; alter table t rename w to v; insert into ends values (9, 'y')");
 
-        assertThat(until("9=y")).anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
+        assertThat(until("9=y"))
+                .anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
     }
 
     @Test
@@ -274,7 +290,9 @@ class PostgresWholeTransactionsTest extends LogFixture {
             CompletableFuture<?> commit = CompletableFuture.runAsync(
                     () -> writer.execute("alter table t add n int default 7; insert into ends values (9, 'y')"));
             try {
-                assertThat(until("9=y")).anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
+                assertThat(until("9=y"))
+                        .anyMatch(
+                                event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
             } finally {
                 sql("alter system reset synchronous_standby_names", "select pg_reload_conf()");
                 commit.join();

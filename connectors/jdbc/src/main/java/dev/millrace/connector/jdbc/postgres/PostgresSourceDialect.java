@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.postgres;
 
-import dev.millrace.connector.jdbc.postgres.log.TextSettings;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
@@ -8,6 +7,7 @@ import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.postgres.log.PostgresLog;
 import dev.millrace.connector.jdbc.postgres.log.SlotOwner;
 import dev.millrace.connector.jdbc.postgres.log.SlotRelease;
+import dev.millrace.connector.jdbc.postgres.log.TextSettings;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.ColumnType;

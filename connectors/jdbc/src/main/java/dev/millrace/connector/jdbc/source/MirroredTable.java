@@ -116,7 +116,8 @@ final class MirroredTable {
         this.identity = digest(name.parts()
                 + version.identity()
                 + keyColumns().stream().map(MirroredTable::identityOf).toList());
-        this.values = digest(name.parts() + (version.values().isEmpty() ? identity + version.definition() : version.values()));
+        this.values = digest(
+                name.parts() + (version.values().isEmpty() ? identity + version.definition() : version.values()));
         this.columns = digest(new TableDescription(records.schema(), List.of()).text());
         this.replaces = new ConnectHeaders()
                 .addString(Mirror.REPLACES, source.topic().name())
@@ -202,7 +203,8 @@ final class MirroredTable {
         }
         State before = State.valueOf(String.valueOf(offset.get(STATE)));
         Predicate<String> isStored = definition -> digest(definition).equals(offset.get(DEFINITION));
-        if (keepsValues || isStored.test(version.definition())
+        if (keepsValues
+                || isStored.test(version.definition())
                 || (before == State.EQUAL && log.hasOnlyNewPartitions(name, isStored))) {
             state = before;
             progress = new HashMap<>(offset);

@@ -260,7 +260,7 @@ final class Readings {
                                 table.newRecords(), table.progress, isFirst ? table.offset() : Map.of()))
                         .toList(),
                 isFirst ? snapshot : List.of(),
- !read.get(0).isLogged());
+                !read.get(0).isLogged());
         return after(rows::isDone, this::check);
     }
 

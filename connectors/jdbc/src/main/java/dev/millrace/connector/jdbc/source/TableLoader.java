@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import java.util.function.BiConsumer;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.KeysetRows;
@@ -22,6 +21,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -136,7 +136,8 @@ final class TableLoader implements AutoCloseable {
         if (isEmpty
                 && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
                 && !records.schema().fields().isEmpty()) {
-            Map<String, String> partition = records.planner().plan(Instant.EPOCH).get(0).partitions().get(0);
+            Map<String, String> partition =
+                    records.planner().plan(Instant.EPOCH).get(0).partitions().get(0);
             batches.accept(
                     SourceEvent.ofRows(List.of(records.factory().ofDefinition(partition, Map.of(), records.schema()))));
         }

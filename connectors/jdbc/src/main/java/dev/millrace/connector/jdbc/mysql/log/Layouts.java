@@ -107,7 +107,8 @@ final class Layouts {
             Map<TableName, Storage> before = engines;
             engines = readEngines(databases);
             if (partitionIds == null || !engines.equals(before)) {
-                // The server visits all its tables for these numbers. They count only together with the times of creation that they belong to.
+                // The server visits all its tables for these numbers. They count only together with the times of
+                // creation that they belong to.
                 partitionIds = PartitionIds.read(server);
                 idsFitEngines = engines.equals(readEngines(databases));
             }
@@ -192,7 +193,12 @@ final class Layouts {
         Map<TableName, TableVersion> versions = new HashMap<>();
         present()
                 .forEach((table, layout) -> versions.put(
-                        table, new TableVersion("", definition(table, partitionIds(table)), values(table, layout), obstacle(table, layout))));
+                        table,
+                        new TableVersion(
+                                "",
+                                definition(table, partitionIds(table)),
+                                values(table, layout),
+                                obstacle(table, layout))));
         return versions;
     }
 

@@ -34,8 +34,9 @@ final class LoggedStatement {
                 "(CREATE( OR REPLACE)?|ALTER|DROP) (ALGORITHM|DEFINER|VIEW|TRIGGER|PROCEDURE|FUNCTION|EVENT|TEMPORARY"
                         + "|((UNIQUE|FULLTEXT|SPATIAL) )?INDEX(?! .?PRIMARY))\\b"),
         /** It changes only defaults to plain values, or the table's comment. */
-        KEEPS_VALUES("ALTER (ONLINE )?TABLE " + Names.TABLE + "(\\s*+(ALTER (COLUMN )?+" + Names.PART
-                + " (DROP DEFAULT|SET DEFAULT)|COMMENT)[\\s=]*+('(?:[^'\\\\]|'')*+'|[-\\w.]++)?+\\s*+(,|[\\s;]*+$))++$"),
+        KEEPS_VALUES(
+                "ALTER (ONLINE )?TABLE " + Names.TABLE + "(\\s*+(ALTER (COLUMN )?+" + Names.PART
+                        + " (DROP DEFAULT|SET DEFAULT)|COMMENT)[\\s=]*+('(?:[^'\\\\]|'')*+'|[-\\w.]++)?+\\s*+(,|[\\s;]*+$))++$"),
         /** New ranges must cover those that they replace. New lists need not, and the server then drops rows. */
         NEW_PARTITION("ALTER (ONLINE )?TABLE " + Names.TABLE + " ((ALGORITHM|LOCK)[\\s=]++\\w++\\s*,\\s*)*+"
                 + "(ADD PARTITION|REORGANIZE PARTITION [^(]++\\(\\s*PARTITION \\S++ VALUES LESS THAN)\\b"),

@@ -2,10 +2,10 @@ package dev.millrace.connector.jdbc.postgres.log;
 
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.sql.TableName;
-import java.util.Map;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,8 @@ final class CatalogWatch {
         }
         locked = List.of();
         if (!unseen.isEmpty()) {
-            locked = sql.column(LOCKED, (Object) unseen.stream().map(Integer::toUnsignedString).toArray(String[]::new));
+            locked = sql.column(LOCKED, (Object)
+                    unseen.stream().map(Integer::toUnsignedString).toArray(String[]::new));
             look(); // A transaction may have lost its locks just before.
             unseen.clear();
         }
@@ -75,7 +76,8 @@ final class CatalogWatch {
     }
 
     private void look() throws SQLException {
-        List<String> row = sql.rows(QUERY, Integer.toUnsignedString(seen == null ? unseen.get(0) : seen.oldestUnseen())).get(0);
+        List<String> row = sql.rows(QUERY, Integer.toUnsignedString(seen == null ? unseen.get(0) : seen.oldestUnseen()))
+                .get(0);
         seen = VisibleTransactions.parse(row.get(0));
         checksum = row.get(1);
         unseen.removeIf(seen::include);
@@ -83,9 +85,12 @@ final class CatalogWatch {
 
     /** Returns those of the tables that a transaction may have altered which the last {@link #hasChanged} could not see. */
     List<TableName> hiddenAlterations(Map<Integer, LoggedTable> tables) {
-        return locked.isEmpty() ? List.of() : tables.entrySet().stream()
-                .filter(table -> locked.contains("0") || locked.contains(Integer.toUnsignedString(table.getKey())))
-                .map(table -> table.getValue().name())
-                .toList();
+        return locked.isEmpty()
+                ? List.of()
+                : tables.entrySet().stream()
+                        .filter(table ->
+                                locked.contains("0") || locked.contains(Integer.toUnsignedString(table.getKey())))
+                        .map(table -> table.getValue().name())
+                        .toList();
     }
 }

@@ -270,8 +270,7 @@ final class Decoder {
         inexact.onChange(row.table(), oldKey);
         long bytes = row.bytes();
         if (after != null && !after.absent().isEmpty()) {
-            Lookups.Wanted wanted =
-                    known != null ? known : lookUp(table, row.table(), after, stream);
+            Lookups.Wanted wanted = known != null ? known : lookUp(table, row.table(), after, stream);
             if (wanted == null) {
                 return null;
             }

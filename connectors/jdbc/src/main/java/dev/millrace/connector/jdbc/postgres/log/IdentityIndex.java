@@ -61,10 +61,15 @@ final class IdentityIndex {
                 .collect(Collectors.joining(", "));
         long room = Math.max(0, freeBytes.get());
         try {
-            sql.forEach(QUERY.formatted(ENTRY_BYTES, values, table.table.relation().sql(), room / ENTRY_BYTES), row -> {
-                List<String> texts = List.of((String[]) row.getArray(1).getArray());
-                put(String.join("\0", texts.subList(0, index.size())), String.join("\0", texts.subList(index.size(), texts.size())));
-            }, room);
+            sql.forEach(
+                    QUERY.formatted(ENTRY_BYTES, values, table.table.relation().sql(), room / ENTRY_BYTES),
+                    row -> {
+                        List<String> texts = List.of((String[]) row.getArray(1).getArray());
+                        put(
+                                String.join("\0", texts.subList(0, index.size())),
+                                String.join("\0", texts.subList(index.size(), texts.size())));
+                    },
+                    room);
             isRead = true;
         } catch (SQLException e) {
             // The table's next change shows that the lock has gone.
@@ -96,7 +101,8 @@ final class IdentityIndex {
             hasWarned = true;
             Code.NO_CHANGE_LOG.warn(
                     "The log lacks the old keys of {}, and memory holds only some, so its changes cause readings; run: ALTER TABLE {} REPLICA IDENTITY FULL",
-                    table.table.rows().subject(), table.table.relation().sql());
+                    table.table.rows().subject(),
+                    table.table.relation().sql());
         }
         if (oldKey == null
                 || commitLsn < readAtLsn
@@ -104,7 +110,9 @@ final class IdentityIndex {
                 || !Arrays.stream(indexPlaces).allMatch(layout.identity()::get)) {
             return row;
         }
-        Message.Values old = row.before() == null ? new Message.Values(new byte[layout.columns().size()][], new BitSet()) : row.before();
+        Message.Values old = row.before() == null
+                ? new Message.Values(new byte[layout.columns().size()][], new BitSet())
+                : row.before();
         String[] texts = oldKey.split("\0", -1);
         for (int i = 0; i < texts.length; i++) {
             old.texts()[keyPlaces[i]] = texts[i].getBytes(UTF_8);

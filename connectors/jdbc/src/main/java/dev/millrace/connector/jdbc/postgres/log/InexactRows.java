@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
-import java.util.HashMap;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
-import java.util.StringJoiner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -10,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,9 @@ sealed interface Message {
     record Layout(int table, TableName name, List<Column> columns, BitSet identity) implements Message {
         /** Returns the places of columns; -1 for a missing one. */
         int[] places(List<String> names) {
-            return names.stream().mapToInt(columns.stream().map(Column::name).toList()::indexOf).toArray();
+            return names.stream()
+                    .mapToInt(columns.stream().map(Column::name).toList()::indexOf)
+                    .toArray();
         }
     }
 

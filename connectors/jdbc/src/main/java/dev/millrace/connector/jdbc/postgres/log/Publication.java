@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
-import org.jspecify.annotations.Nullable;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The publication of a mirror, and the versions of the tables that it may have. */
 final class Publication {
@@ -139,7 +139,7 @@ final class Publication {
         static Table of(List<String> row, @Nullable Table before) {
             String columns = row.get(5);
             String file = row.get(13);
-            boolean keepsValues = before != null && (before.columns.equals(columns) || before.file.equals(file));
+            String origin = before != null && (before.columns.equals(columns) || before.file.equals(file)) ? before.origin : file;
             return new Table(
                     row.get(2),
                     row.get(3),
@@ -153,7 +153,7 @@ final class Publication {
                     List.of(row.get(11).split(",", -1)),
                     row.get(12),
                     file,
-                    keepsValues ? before.origin : file);
+                    origin);
         }
 
         boolean isPublished() {

@@ -220,7 +220,11 @@ final class PublishedTable {
 
     /** Returns whether a layout has only present columns, in their order. It may lack some, such as the generated ones. */
     boolean hasColumnsOf(Message.Layout logged) {
-        return columns.stream().map(Column::logged).filter(logged.columns()::contains).toList().equals(logged.columns());
+        return columns.stream()
+                .map(Column::logged)
+                .filter(logged.columns()::contains)
+                .toList()
+                .equals(logged.columns());
     }
 
     /** Returns values in the order of the present columns. Generated columns are absent, and those that the log has in another type. */

@@ -46,23 +46,25 @@ final class RowKeys {
 
     @SuppressWarnings("ReferenceEquality") // Each version of a table has its own object.
     void follow(Map<Integer, PublishedTable> tables) throws SQLException {
-        for (int oid : List.copyOf(indexes.keySet())) {
-            if (indexes.get(oid).table != tables.get(oid)) {
-                indexes.remove(oid).clear();
+        for (var known : Map.copyOf(indexes).entrySet()) {
+            if (known.getValue().table != tables.get(known.getKey())) {
+                known.getValue().clear();
+                indexes.remove(known.getKey());
             }
         }
         deferrableKeys.clear();
         Map<Integer, List<String>> found = new HashMap<>();
-        sql.forEach(QUERY, row -> found.computeIfAbsent((int) row.getLong(1), oid -> new ArrayList<>()).add(row.getString(2)));
-        found.keySet().retainAll(tables.keySet());
-        for (int oid : found.keySet()) {
-            List<String> index = found.get(oid);
-            List<String> key = tables.get(oid).table.relation().primaryKey();
+        sql.forEach(QUERY, row -> found.computeIfAbsent((int) row.getLong(1), oid -> new ArrayList<>())
+                .add(row.getString(2)));
+        for (var each : tables.entrySet()) {
+            int oid = each.getKey();
+            List<String> index = found.getOrDefault(oid, new ArrayList<>());
+            List<String> key = each.getValue().table.relation().primaryKey();
             if (index.removeIf(String::isEmpty)) {
                 deferrableKeys.put(oid, key);
             }
             if (!index.isEmpty() && !index.containsAll(key) && !indexes.containsKey(oid)) {
-                indexes.put(oid, new IdentityIndex(sql, tables.get(oid), index, freeBytes));
+                indexes.put(oid, new IdentityIndex(sql, each.getValue(), index, freeBytes));
             }
         }
     }
@@ -74,7 +76,9 @@ final class RowKeys {
         if (message instanceof Message.Begin begin) {
             commitLsn = begin.commitLsn();
         }
-        if (!(message instanceof Row row) || row.role() == Row.Role.REMAINING || (indexes.isEmpty() && deferrableKeys.isEmpty())) {
+        if (!(message instanceof Row row)
+                || row.role() == Row.Role.REMAINING
+                || (indexes.isEmpty() && deferrableKeys.isEmpty())) {
             return message;
         }
         Message.Layout layout = Objects.requireNonNull(layouts.get(row.table()));

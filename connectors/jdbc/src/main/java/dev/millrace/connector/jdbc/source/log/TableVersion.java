@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the table must be compared instead, with the remedy; null if the log has its changes
  */
 public record TableVersion(
-        String identity, String definition, String values, @Nullable String obstacle) {
+        String identity,
+        String definition,
+        String values,
+        @Nullable String obstacle) {
 
     public static final String NO_KEY = "no primary key; add one with ALTER TABLE ... ADD PRIMARY KEY";
 

@@ -64,8 +64,10 @@ public record Relations(Session session, Dialect dialect) {
                 Objects.requireNonNull(session.dialect().refusePoliciesQuery()),
                 table == null ? List.of("", "") : List.copyOf(table.parts()));
         try {
-            session.inSnapshot(relation, connection -> session.execute(connection, refusePolicies, 1, ResultSet::next)
-                    && session.execute(connection, noRows("1", relation.from()), 1, ResultSet::next));
+            session.inSnapshot(
+                    relation,
+                    connection -> session.execute(connection, refusePolicies, 1, ResultSet::next)
+                            && session.execute(connection, noRows("1", relation.from()), 1, ResultSet::next));
             return false;
         } catch (JdbiException e) {
             if (session.database().kindOf(e) != FailureKind.DENIED) {
