@@ -67,7 +67,8 @@ public final class Warnings {
         long ofLogger = byText.values().stream()
                 .filter(other -> other.logger().equals(entry.logger()))
                 .count();
-        boolean hasRoom = entry.problem().code().outlastsTask()
+        Code code = entry.problem().code();
+        boolean hasRoom = (code.outlastsTask() || code == Code.UNCERTAIN_ROWS)
                 ? byText.size() < LASTING_COUNT_MAX
                 : byText.size() < COUNT_MAX && ofLogger < COUNT_PER_LOGGER_MAX;
         if (hasRoom) {

@@ -35,6 +35,15 @@ class WarningsTest {
     }
 
     @Test
+    void other_warnings_do_not_crowd_out_one_that_decides_a_verdict() {
+        IntStream.range(0, 30).forEach(number -> add("logger " + number, "warning " + number, null));
+
+        warnings.add("a", Problem.of(Code.UNCERTAIN_ROWS, "early values"), null);
+
+        assertThat(lines()).contains("early values");
+    }
+
+    @Test
     void keeps_each_text_once() {
         add("a", "first", null);
         add("b", "second", null);
