@@ -229,6 +229,24 @@ class PostgresWholeTransactionsTest extends LogFixture {
                 .anyMatch(event -> event.value() instanceof SourceEvent.Outdated outdated && outdated.holdsAll());
     }
 
+    @Test
+    void an_identity_index_has_the_keys_of_a_writer_from_before_its_publication() {
+        follow();
+        stop();
+        sql(INDEXED, "insert into t values (1, 1)");
+        try (Handle writer = session()) {
+            writer.begin().execute("update t set id = 2");
+            source.start();
+            until("READ");
+            writer.commit();
+        }
+        until("CAUGHT_UP");
+
+        sql("delete from t");
+
+        assertThat(words(catchUp())).doesNotContain("-1");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.postgres.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -33,6 +34,7 @@ final class IdentityIndex {
     final PublishedTable table;
     private final List<String> index;
     private final List<String> key;
+    private final ChangeLog.Condition endOfWriters;
 
     /** The memory that is left for all tables of the log. */
     private final AtomicLong freeBytes;
@@ -44,13 +46,30 @@ final class IdentityIndex {
     /** The keys may already have the changes before this position. */
     private long readAtLsn;
 
-    IdentityIndex(Queries sql, PublishedTable table, List<String> index, AtomicLong freeBytes) throws SQLException {
+    IdentityIndex(Queries sql, int oid, PublishedTable table, List<String> index, AtomicLong freeBytes)
+            throws SQLException {
         this.sql = sql;
         this.table = table;
         this.index = index;
         this.key = table.table.relation().primaryKey();
         this.freeBytes = freeBytes;
-        read();
+        this.endOfWriters = PostgresLog.endOfWriters(sql, Integer.toUnsignedLong(oid));
+        tryToRead();
+    }
+
+    /** The table's next change tries again if it is locked, or has a writer whose changes from before its publication the log lacks. */
+    private void tryToRead() throws SQLException {
+        try {
+            if (endOfWriters.holds()) {
+                read();
+                isRead = true;
+            }
+        } catch (SQLException e) {
+            if (!Publication.LOCKED.equals(e.getSQLState()) && !PostgresLog.isOfAlteredTable(e)) {
+                throw e;
+            }
+        }
+        readAtLsn = PostgresLog.end(sql);
     }
 
     private void read() throws SQLException {
@@ -60,30 +79,21 @@ final class IdentityIndex {
                 .map(name -> "concat(\"" + name.replace("\"", "\"\"") + "\")")
                 .collect(Collectors.joining(", "));
         long room = Math.max(0, freeBytes.get());
-        try {
-            sql.forEach(
-                    QUERY.formatted(ENTRY_BYTES, values, table.table.relation().sql(), room / ENTRY_BYTES),
-                    row -> {
-                        List<String> texts = List.of((String[]) row.getArray(1).getArray());
-                        put(
-                                String.join("\0", texts.subList(0, index.size())),
-                                String.join("\0", texts.subList(index.size(), texts.size())));
-                    },
-                    room);
-            isRead = true;
-        } catch (SQLException e) {
-            // The table's next change shows that the lock has gone.
-            if (!Publication.LOCKED.equals(e.getSQLState()) && !PostgresLog.isOfAlteredTable(e)) {
-                throw e;
-            }
-        }
-        readAtLsn = PostgresLog.end(sql);
+        sql.forEach(
+                QUERY.formatted(ENTRY_BYTES, values, table.table.relation().sql(), room / ENTRY_BYTES),
+                row -> {
+                    List<String> texts = List.of((String[]) row.getArray(1).getArray());
+                    put(
+                            String.join("\0", texts.subList(0, index.size())),
+                            String.join("\0", texts.subList(index.size(), texts.size())));
+                },
+                room);
     }
 
     /** Follows a change, and returns it with its old key if that is known. */
     Message.Row complete(Message.Row row, Message.Layout layout, long commitLsn) throws SQLException {
         if (!isRead && commitLsn >= readAtLsn) {
-            read();
+            tryToRead();
         }
         int[] indexPlaces = layout.places(index);
         int[] keyPlaces = layout.places(key);
@@ -142,6 +152,6 @@ final class IdentityIndex {
     }
 
     private static long bytes(String identity, String primaryKey) {
-        return ENTRY_BYTES + identity.length() + primaryKey.length();
+        return (long) ENTRY_BYTES + identity.length() + primaryKey.length();
     }
 }

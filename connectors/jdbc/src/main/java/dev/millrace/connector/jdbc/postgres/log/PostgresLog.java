@@ -323,18 +323,20 @@ public final class PostgresLog implements ChangeLog {
                         "SELECT lsn - '0/0', CASE WHEN lsn > pg_current_wal_flush_lsn() THEN pg_current_xact_id() END FROM pg_current_wal_insert_lsn() lsn"));
     }
 
-    /** A writer keeps its lock until its changes are visible. This includes those that it has made before the table was published. */
     @Override
     public Condition visibility(TableName table) throws SQLException {
+        return endOfWriters(session().sql(), session().publication().oid(table));
+    }
+
+    /** A writer keeps its lock until its changes are visible. This includes those that it has made before the table was published. */
+    static Condition endOfWriters(Queries sql, long oid) throws SQLException {
         String query = """
                 SELECT virtualtransaction FROM pg_locks
                 WHERE mode IN ('RowExclusiveLock', 'AccessExclusiveLock') AND granted
                     AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
                     AND CAST(? AS oid) IN (SELECT relation UNION ALL SELECT pg_partition_ancestors(relation))""";
-        long oid = session().publication().oid(table);
-        List<String> writers = session().sql().column(query, oid);
-        return () -> writers.isEmpty()
-                || Collections.disjoint(writers, session().sql().column(query, oid));
+        List<String> writers = sql.column(query, oid);
+        return () -> writers.isEmpty() || Collections.disjoint(writers, sql.column(query, oid));
     }
 
     @Override

@@ -139,7 +139,9 @@ final class Publication {
         static Table of(List<String> row, @Nullable Table before) {
             String columns = row.get(5);
             String file = row.get(13);
-            String origin = before != null && (before.columns.equals(columns) || before.file.equals(file)) ? before.origin : file;
+            String origin = before != null && (before.columns.equals(columns) || before.file.equals(file))
+                    ? before.origin
+                    : file;
             return new Table(
                     row.get(2),
                     row.get(3),

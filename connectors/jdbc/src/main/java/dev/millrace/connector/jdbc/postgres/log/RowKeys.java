@@ -64,7 +64,7 @@ final class RowKeys {
                 deferrableKeys.put(oid, key);
             }
             if (!index.isEmpty() && !index.containsAll(key) && !indexes.containsKey(oid)) {
-                indexes.put(oid, new IdentityIndex(sql, each.getValue(), index, freeBytes));
+                indexes.put(oid, new IdentityIndex(sql, oid, each.getValue(), index, freeBytes));
             }
         }
     }
