@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
-import dev.millrace.connector.jdbc.database.Database;
 
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Code;
