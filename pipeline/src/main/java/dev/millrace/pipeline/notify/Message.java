@@ -64,6 +64,7 @@ record Message(String text, String pipeline, List<Entry> events) {
             case DEAD_LETTERS -> " has set rows aside";
             case FAILED_CHECK -> " has found rows";
             case NEEDS_REPAIR -> " needs a repair";
+            case OUTDATED_PLAN -> " reads a table that has changed, and needs a recompute";
             case LOST_RECORDS, LOST_BEGINNING -> " has missed records";
             case UNCERTAIN_ROWS -> " may have missed rows";
             case STALE -> " is too far behind";

@@ -130,7 +130,7 @@ final class SqlPlans {
         pipeline.checks().forEach((name, sql) -> {
             try {
                 // The planner keeps a result's name from the tables, and a check may be named after its table.
-                List<Query> statements = queries("check " + name, sql.text(), catalog);
+                List<Query> statements = queries(ChecksQuery.title(name), sql.text(), catalog);
                 if (statements.size() > 1) {
                     throw new SqlException("a check is one query: use WITH in place of views");
                 }

@@ -5,13 +5,17 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Query;
+import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.plan.Table;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,6 +40,37 @@ public final class ChecksQuery {
         return config.containsKey(SqlJob.TEXT_SETTING)
                 ? ConnectorDefinition.list(config.get(AbstractJobConnector.SETTINGS_PREFIX + NAMES))
                 : List.of();
+    }
+
+    /** Returns a check's name among the tables. No topic has a blank in its name. */
+    public static String title(String check) {
+        return "check " + check;
+    }
+
+    /** Returns the tables that each check of a plan reads, by its title. */
+    public static Map<String, List<Table>> inputsIn(QueryPlan plan, List<String> names) {
+        QueryPlan.View all = plan.views().get(0);
+        Map<String, List<Table>> inputs = new LinkedHashMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            var examples = new QueryPlan.View(all.result(), all.root().inputs().get(2 * i + 1));
+            inputs.put(title(names.get(i)), new QueryPlan(List.of(examples), null, 1).tables());
+        }
+        return inputs;
+    }
+
+    /** Plans the text of the checks' job, in which each check follows a comment with its name. */
+    public static Query plan(String topic, String text, List<String> names, Catalog catalog) {
+        List<Query> checks = new ArrayList<>();
+        String rest = text;
+        for (int i = 0; i < names.size(); i++) {
+            int end = i + 1 == names.size() ? rest.length() : rest.indexOf("\n-- " + names.get(i + 1) + "\n") + 1;
+            Query check = QueryPlanners.get()
+                    .plan(rest.substring(0, end), title(names.get(i)), catalog)
+                    .get(0);
+            checks.add(new Query(names.get(i), 1, check.root()));
+            rest = rest.substring(end);
+        }
+        return of(topic, checks);
     }
 
     public static Query of(String topic, List<Query> checks) {

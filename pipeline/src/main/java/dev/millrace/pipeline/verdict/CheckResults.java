@@ -56,11 +56,6 @@ public final class CheckResults implements AutoCloseable {
         }
     }
 
-    /** Returns a check's name among the tables. No topic has a blank in its name. */
-    static String title(String check) {
-        return "check " + check;
-    }
-
     /** Reads the new records, and returns a problem for each check with rows.  */
     List<Problem> failures() {
         reader.follow(
@@ -74,7 +69,7 @@ public final class CheckResults implements AutoCloseable {
                         row.check,
                         Code.FAILED_CHECK.of(
                                 "{} has {}: {}",
-                                Term.table(title(row.check)),
+                                Term.table(ChecksQuery.title(row.check)),
                                 Plural.of(row.failures, "row"),
                                 examplesOf(row.check)));
             }

@@ -57,6 +57,7 @@ record StageReader(
             Code.NEEDS_REPAIR,
             Code.LOST_RECORDS,
             Code.LOST_BEGINNING,
+            Code.OUTDATED_PLAN,
             Code.FAILED_CHECK);
 
     /**
@@ -182,7 +183,7 @@ record StageReader(
                 ? inputs.stream().collect(Collectors.toMap(topic -> topic, Set::of))
                 : ChecksQuery.namesIn(plan.config()).stream()
                         .distinct()
-                        .collect(Collectors.toMap(CheckResults::title, check -> inputs));
+                        .collect(Collectors.toMap(ChecksQuery::title, check -> inputs));
     }
 
     private List<Problem> findings() {

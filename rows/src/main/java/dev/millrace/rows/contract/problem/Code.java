@@ -19,6 +19,7 @@ public enum Code {
     MISSING_TABLE,
     MISSING_KEY,
     TABLE_MISMATCH,
+    OUTDATED_PLAN,
     BAD_ROW,
     DEAD_LETTERS,
     ROW_TOO_LARGE,
