@@ -5,6 +5,7 @@ import dev.millrace.connect.plugin.PluginExitError;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.OutputType;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.rows.Causes;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -36,6 +38,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
  * @param config the complete one
  * @param close closes the application within a timeout
  * @param namesCauses whether the job's operators say why they drop a record
+ * @param schemaChanges as in {@link SqlJob#schemaChanges}; 0 for a job in Java
  * @param topology describes the job with the present names of its topics
  */
 record BuiltJob(
@@ -44,6 +47,7 @@ record BuiltJob(
         Consumer<Duration> close,
         JobInspection inspection,
         boolean namesCauses,
+        LongSupplier schemaChanges,
         Function<TopicLayout, JobTopology> topology) {
 
     BuiltJob {
@@ -131,6 +135,7 @@ record BuiltJob(
                         application.stateOutline(),
                         JobRecords.of(topology, hasSerdes ? Map.of() : streams)),
                 true,
+                instance instanceof SqlJob query ? query::schemaChanges : () -> 0,
                 layout -> JobTopology.of((InternalTopics) layout));
     }
 

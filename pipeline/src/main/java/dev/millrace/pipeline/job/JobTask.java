@@ -187,6 +187,11 @@ public final class JobTask extends AbstractJobTask {
         return requireNonNull(meter).pulse();
     }
 
+    /** See {@link SqlJob#schemaChanges}. Any thread, after {@link #start}. */
+    public long schemaChanges() {
+        return requireNonNull(job).schemaChanges().getAsLong();
+    }
+
     /** Returns the view for the console. Any thread, after {@link #start}. */
     public synchronized JobView view() {
         if (view == null) {

@@ -53,6 +53,7 @@ final class KafkaJobs {
                         application.stateOutline(),
                         JobRecords.UNKNOWN),
                 false,
+                () -> 0,
                 layout -> KafkaJobTopology.of(description, layout));
     }
 

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,8 @@ public final class SqlJob implements Job {
     public static final String CLASS = "dev.millrace.pipeline.sql.SqlJob";
 
     private static final Pattern STAR = Pattern.compile("(?i)(?:\\b(?:select|distinct|all)|[,.])\\s*\\*");
+
+    private final AtomicLong schemaChanges = new AtomicLong();
 
     /** Returns the topics of which a query with a star reads all columns. The plan has only the names that the star stood for. */
     public static List<String> wholeTopics(String text, QueryPlan plan, Collection<Table> described) {
@@ -102,7 +105,7 @@ public final class SqlJob implements Job {
         String idleMs = context.setting(IDLE_MS, "");
         Duration idle = idleMs.isEmpty() ? null : Duration.ofMillis(Long.parseLong(idleMs));
         var rows = new TopicRows(
-                new TopicFormat(formatIn(config), config),
+                new TopicFormat(formatIn(config), config, schemaChanges::incrementAndGet),
                 SqlTypes::description,
                 List.of(context.setting(WHOLE_TOPICS, "").split(",")));
         try {
@@ -111,6 +114,11 @@ public final class SqlJob implements Job {
         } catch (SqlException e) {
             throw new PipelineException("job " + context.name() + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Returns how often the records of an input have changed their schema. Any thread. */
+    public long schemaChanges() {
+        return schemaChanges.get();
     }
 
     /** Returns the format in which a worker reads the topics of a query with these settings of the streams library. */

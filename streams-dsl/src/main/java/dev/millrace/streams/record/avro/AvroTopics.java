@@ -19,6 +19,7 @@ import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.RelationBatch;
+import dev.millrace.streams.record.SchemaChanges;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.mapping.Shape;
 import java.util.List;
@@ -67,11 +68,12 @@ public final class AvroTopics {
         }
     }
 
-    private record Payloads(AvroDecoder decoder, @Nullable AvroColumns columns)
+    private record Payloads(AvroDecoder decoder, @Nullable AvroColumns columns, SchemaChanges changes)
             implements WireReader.PayloadReader<Object> {
 
         @Override
         public @Nullable Object read(byte[] record, int offset) {
+            changes.onRecord(this);
             try {
                 return decoder.read(new BinaryInput(record, offset, Containers.DEPTH_MAX));
             } catch (ValueException e) {
@@ -93,9 +95,10 @@ public final class AvroTopics {
     public Decoder decoder(
             DeclaredType type,
             boolean isKey,
+            SchemaChanges changes,
             BiFunction<String, LinkedSchema, WireReader.PayloadReader<Object>> others) {
-        return new Decoder(
-                WireReader.ofAnyType(isKey ? keys : values, (topic, schema) -> payloadReader(schema, type), others));
+        return new Decoder(WireReader.ofAnyType(
+                isKey ? keys : values, (topic, schema) -> payloadReader(schema, type, changes), others));
     }
 
     /** Returns the writer for the values of a shape in a topic. Registers their schema. */
@@ -141,8 +144,9 @@ public final class AvroTopics {
         return record;
     }
 
-    private static WireReader.PayloadReader<Object> payloadReader(Schema schema, DeclaredType type) {
+    private static WireReader.PayloadReader<Object> payloadReader(
+            Schema schema, DeclaredType type, SchemaChanges changes) {
         AvroDecoder decoder = AvroDecoders.payload(schema, new AvroReaders().of(schema, type));
-        return new Payloads(decoder, AvroColumns.of(schema, type));
+        return new Payloads(decoder, AvroColumns.of(schema, type), changes);
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.rows.json.JsonDecoder;
 import dev.millrace.rows.json.SchemaCache;
 import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.SchemaChanges;
 import dev.millrace.streams.record.UnfitValueException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,12 +23,18 @@ public final class JsonPayloadReader {
     private static final byte[] PAYLOAD = "\"payload\"".getBytes(StandardCharsets.UTF_8);
 
     private final DeclaredType type;
+    private final SchemaChanges changes;
     private final JsonDecoder plain;
     private final JsonDecoder document = new JsonReaders().of(ConnectSchema.NONE, DeclaredType.ANY);
     private final Envelopes<JsonDecoder> envelopes = new Envelopes<>(this::compile, SCHEMAS_MAX);
     private final SchemaCache<JsonDecoder> headerSchemas = new SchemaCache<>(this::compile, SCHEMAS_MAX);
 
     public JsonPayloadReader(DeclaredType type) {
+        this(type, new SchemaChanges(() -> {}));
+    }
+
+    public JsonPayloadReader(DeclaredType type, SchemaChanges changes) {
+        this.changes = changes;
         this.type = type;
         this.plain = new JsonReaders().of(ConnectSchema.NONE, type);
     }
@@ -37,7 +44,12 @@ public final class JsonPayloadReader {
         Envelopes.Payload<?> payload = mayBeEnvelope(record) ? open(record) : null;
         return payload == null
                 ? JsonText.read(record, 0, record.length, plain)
-                : JsonText.read(record, payload.start(), payload.end(), (JsonDecoder) payload.plan());
+                : JsonText.read(record, payload.start(), payload.end(), noted((JsonDecoder) payload.plan()));
+    }
+
+    private JsonDecoder noted(JsonDecoder decoder) {
+        changes.onRecord(decoder);
+        return decoder;
     }
 
     /**
@@ -47,7 +59,7 @@ public final class JsonPayloadReader {
      */
     public Bare bare(Map<String, Object> schema) {
         JsonDecoder decoder = schema.isEmpty() ? plain : new JsonReaders().of(ConnectSchema.of(schema), type);
-        return record -> JsonText.read(record, 0, record.length, decoder);
+        return record -> JsonText.read(record, 0, record.length, noted(decoder));
     }
 
     @FunctionalInterface
@@ -60,7 +72,7 @@ public final class JsonPayloadReader {
     public @Nullable Object read(byte[] record, byte[] header) throws ValueException {
         try {
             return JsonText.read(
-                    record, 0, record.length, Objects.requireNonNullElse(headerSchemas.ofHeader(header), plain));
+                    record, 0, record.length, noted(Objects.requireNonNullElse(headerSchemas.ofHeader(header), plain)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,6 +8,7 @@ import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.RelationBatch;
+import dev.millrace.streams.record.SchemaChanges;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.avro.AvroTopics;
 import dev.millrace.streams.record.json.Documents;
@@ -40,6 +41,7 @@ final class RecordDeserializer<T> implements Deserializer<T>, RelationBatch.Read
     private final DeclaredType decoded;
 
     private final Conversion conversion;
+    private final SchemaChanges changes;
     private final JsonPayloadReader json;
     private final Map<String, Boolean> hasSchema = new HashMap<>();
     private AvroTopics.@Nullable Decoder avro;
@@ -51,7 +53,8 @@ final class RecordDeserializer<T> implements Deserializer<T>, RelationBatch.Read
         this.isRecord = type.isRecord();
         this.decoded = isRecord ? this.type : DeclaredType.ANY;
         this.conversion = Documents.to(type, null);
-        this.json = new JsonPayloadReader(decoded);
+        this.changes = new SchemaChanges(format.onOtherSchema());
+        this.json = new JsonPayloadReader(decoded, changes);
     }
 
     @Override
@@ -94,7 +97,7 @@ final class RecordDeserializer<T> implements Deserializer<T>, RelationBatch.Read
         if (isRegistered(topic, headers, bytes)) {
             if (avro == null) {
                 var others = new LanguageReaders(json, isKey ? DeclaredType.ANY : type, format);
-                avro = format.avro().decoder(decoded, isKey, others::of);
+                avro = format.avro().decoder(decoded, isKey, changes, others::of);
             }
             return avro.read(topic, headers, bytes);
         }

@@ -24,11 +24,18 @@ public final class TopicFormat {
 
     private final Format format;
     private final Map<String, ?> settings;
+    private final Runnable onOtherSchema;
     private final SymbolChanges symbolChanges = new SymbolChanges();
     private @Nullable AvroTopics avro;
 
     /** @param settings the settings for serdes, with those of the registry's client */
     public TopicFormat(Format format, Map<String, ?> settings) {
+        this(format, settings, () -> {});
+    }
+
+    /** @param onOtherSchema runs when a deserializer reads another schema than in its previous record */
+    public TopicFormat(Format format, Map<String, ?> settings, Runnable onOtherSchema) {
+        this.onOtherSchema = onOtherSchema;
         this.format = format;
         this.settings = settings;
     }
@@ -74,6 +81,10 @@ public final class TopicFormat {
     /** All deserializers share it, since two versions of a schema may be in different partitions. */
     SymbolChanges symbolChanges() {
         return symbolChanges;
+    }
+
+    Runnable onOtherSchema() {
+        return onOtherSchema;
     }
 
     Format format() {
