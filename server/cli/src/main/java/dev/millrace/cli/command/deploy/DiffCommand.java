@@ -29,9 +29,10 @@ public final class DiffCommand extends RestCommand {
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
         Plan plan = ApplyCommand.plan(invocation, client);
-        ApplyReport report = ApplyCommand.send(
-                invocation, client, plan, true, ApplyCommand.changesOnlyChecks(invocation, client, plan));
-        Result result = RolloutResult.of(report, true, plan.connectors(), WaitOptions.watch(invocation, client));
+        boolean recomputes = ApplyCommand.changesOnlyChecks(invocation, client, plan);
+        ApplyReport report = ApplyCommand.send(invocation, client, plan, true, recomputes);
+        Result result = RolloutResult.of(
+                report, true, plan.connectors(), WaitOptions.watch(invocation, client), null, recomputes);
         return invocation.has("exit-code") && report.differs() && !report.failed()
                 ? new Result(result.json(), result.lines(), STATUS_DIFFERENT)
                 : result;

@@ -81,7 +81,7 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
                         && !ChecksQuery.namesIn(part.config()).isEmpty());
         OperationReport cleared = isOfChecks ? call.agreed(clearing) : call.report(clearing);
         if (dryRun) {
-            return RolloutResult.of(planned, true, declared, watch, cleared);
+            return RolloutResult.of(planned, true, declared, watch, cleared, true);
         }
         ApplyReport applied = rollout.send(false);
         if (applied.failed()) {
@@ -93,7 +93,7 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
         cleared.warnings().forEach(warning -> invocation.progress("warning: " + warning));
         OperationReport computed =
                 call.agreed(new OperationRequest(OperationRequest.Action.RECOMPUTE, name, List.of(), false));
-        return RolloutResult.of(resumed(applied, client), false, declared, watch, computed);
+        return RolloutResult.of(resumed(applied, client), false, declared, watch, computed, true);
     }
 
     /** Returns the report with the states that the parts have got back. */

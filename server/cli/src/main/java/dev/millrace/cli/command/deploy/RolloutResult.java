@@ -37,16 +37,20 @@ final class RolloutResult {
 
     static Result of(ApplyReport report, boolean dryRun, List<DeclaredConnector> declared, StatusWatch watch)
             throws InterruptedException {
-        return of(report, dryRun, declared, watch, null);
+        return of(report, dryRun, declared, watch, null, false);
     }
 
-    /** @param recomputed null unless jobs were recomputed; the parts have run by then */
+    /**
+     * @param recomputed null unless jobs were recomputed; the parts have run by then
+     * @param recomputes whether the changed jobs begin again, so that they need no advice
+     */
     static Result of(
             ApplyReport report,
             boolean dryRun,
             List<DeclaredConnector> declared,
             StatusWatch watch,
-            @Nullable OperationReport recomputed)
+            @Nullable OperationReport recomputed,
+            boolean recomputes)
             throws InterruptedException {
         List<Diagnostic> problems = new ArrayList<>(report.problems());
         List<StatusWatch.Observed> observed = List.of();
@@ -64,7 +68,7 @@ final class RolloutResult {
         }
         List<Finding> findings =
                 problems.stream().map(problem -> Finding.of(problem, declared)).toList();
-        List<String> lines = new ArrayList<>(ChangeText.of(report, dryRun, recomputed != null));
+        List<String> lines = new ArrayList<>(ChangeText.of(report, dryRun, recomputes));
         lines.addAll(recomputed == null ? List.of() : recomputed.lines());
         observed.forEach(connector -> lines.addAll(connector.lines()));
         lines.addAll(notes);
