@@ -48,10 +48,11 @@ public final class ChecksQuery {
     }
 
     /** Returns the tables that each check of a plan reads, by its title. */
-    public static Map<String, List<Table>> inputsIn(QueryPlan plan, List<String> names) {
+    static Map<String, List<Table>> inputsIn(QueryPlan plan, List<String> names) {
         QueryPlan.View all = plan.views().get(0);
         Map<String, List<Table>> inputs = new LinkedHashMap<>();
-        for (int i = 0; i < names.size(); i++) {
+        // Both are settings, which may have been edited apart.
+        for (int i = 0; i < Math.min(names.size(), all.root().inputs().size() / 2); i++) {
             var examples = new QueryPlan.View(all.result(), all.root().inputs().get(2 * i + 1));
             inputs.put(title(names.get(i)), new QueryPlan(List.of(examples), null, 1).tables());
         }

@@ -17,20 +17,27 @@ public final class ViewInputs {
 
     private ViewInputs() {}
 
-    /** Returns the inputs by the view's topic, in the order of the views; nothing for any other connector. */
+    /** Returns the inputs by the view's topic or the check's title, in the order of the views; nothing for any other connector. */
     public static Map<String, List<String>> of(Map<String, String> config) {
         return config.containsKey(SqlJob.PLAN_SETTING) ? KNOWN.computeIfAbsent(config, ViewInputs::read) : Map.of();
     }
 
     private static Map<String, List<String>> read(Map<String, String> config) {
         Map<String, List<String>> inputs = new LinkedHashMap<>();
-        StoredQuery.in(config).ifPresent(query -> {
-            for (QueryPlan.View view : PlanJson.read(query.json()).views()) {
-                List<Table> read = new QueryPlan(List.of(view), null, 1).tables();
-                inputs.put(
-                        view.result().topic(), read.stream().map(Table::topic).toList());
-            }
-        });
+        StoredQuery.in(config).ifPresent(query -> tablesOf(config, PlanJson.read(query.json()))
+                .forEach((view, tables) ->
+                        inputs.put(view, tables.stream().map(Table::topic).toList())));
         return Collections.unmodifiableMap(inputs);
+    }
+
+    /** Like {@link #of}, with the columns that each view reads. */
+    public static Map<String, List<Table>> tablesOf(Map<String, String> config, QueryPlan plan) {
+        List<String> checks = ChecksQuery.namesIn(config);
+        if (!checks.isEmpty()) {
+            return ChecksQuery.inputsIn(plan, checks);
+        }
+        Map<String, List<Table>> tables = new LinkedHashMap<>();
+        plan.views().forEach(view -> tables.put(view.result().topic(), new QueryPlan(List.of(view), null, 1).tables()));
+        return tables;
     }
 }

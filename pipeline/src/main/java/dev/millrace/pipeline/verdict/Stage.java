@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * One look at a connector or job.
  *
  * @param tables those of a sink, or the checks of a job, each with the topics that it follows from
- * @param views the inputs of each result of a job in SQL
+ * @param views the inputs of each result or check of a job in SQL
  * @param cause holds for all its topics; null while it works and keeps up
  * @param causes those that hold only for one of its tables or outputs
  * @param asOf the time up to which it has handled its input, by its own backlog; null if unknown

@@ -95,8 +95,7 @@ record StageReader(
                 continue;
             }
             Cause cause = causeOf(command == null ? found : found.withText(found, ": ", command));
-            // The job of the checks has one view for all of them.
-            List<String> readers = tables.isEmpty() ? viewsThatRead(subject, views) : List.of();
+            List<String> readers = viewsThatRead(subject, views);
             boolean isOfFormerTable = details.type() == ConnectorType.SINK && gone.contains(subject);
             if (tables.containsKey(subject) || outputs.contains(subject)) {
                 causes.merge(subject, cause, Cause::worse);

@@ -41,7 +41,7 @@ final class Upstream {
         this.last = last;
         this.table = table;
         Set<String> inputs = last.tables().getOrDefault(table, Set.of());
-        inputs.forEach(this::addToLineage);
+        last.views().getOrDefault(table, List.copyOf(inputs)).forEach(this::addToLineage);
         lineage.add(table);
         inputs.forEach(this::addWritersOf);
         add(last, table);

@@ -216,6 +216,16 @@ class JudgeTest {
     }
 
     @Test
+    void an_incomplete_table_spoils_only_the_checks_that_read_it() {
+        inputsOfJob = Set.of("a", "b");
+        checks = Map.of("check x", inputsOfJob, "check y", inputsOfJob);
+        views = Map.of("check x", List.of("a"), "check y", List.of("b"));
+        ofTopics.put("mirror", Map.of("a", new Cause(Verdict.INCOMPLETE, "mirror", Code.DEAD_LETTERS, "")));
+
+        assertThat(tables()).contains("check x incomplete by mirror!", "check y current");
+    }
+
+    @Test
     void a_check_fails_only_once_its_tables_are_loaded() {
         checks = Map.of("check x", Set.of("a"), "check y", Set.of("a"));
         ofTopics.put("job", Map.of("check x", new Cause(Verdict.FAILING, "job", Code.FAILED_CHECK, "")));
