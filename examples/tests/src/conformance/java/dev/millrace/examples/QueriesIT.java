@@ -133,6 +133,75 @@ class QueriesIT {
     }
 
     @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_changed_type_marks_its_readers_until_the_advised_command_plans_them_again() throws IOException {
+        createShop();
+        views.put("countries", "SELECT DISTINCT country FROM customers");
+        writeViews();
+        String checks =
+                "checks: {large: SELECT id FROM orders WHERE amount > 99, nameless: SELECT id FROM customers WHERE country = ''}";
+        Path file = Files.writeString(folder.resolve("pipeline.yaml"), PIPELINE + checks);
+        try (var server = new LocalServer(folder)) {
+            server.run("apply " + file);
+            await().untilAsserted(() ->
+                    assertThat(server.run("describe shop")).containsPattern("amounts +shop-report +current"));
+
+            rebuildOrders("amount DECIMAL(12,2)");
+            await().untilAsserted(() -> assertThat(server.run("describe shop"))
+                    .containsPattern("amounts +shop-report +incomplete")
+                    .containsPattern("countries +shop-report +current")
+                    .containsPattern("check large +shop-checks +incomplete")
+                    .containsPattern("check nameless +shop-checks +current"));
+            assertThat(server.run(1, "verify shop"))
+                    .contains("column amount of db.orders has changed from bigint to numeric(12,2)")
+                    .contains("run millrace recompute shop-views", "run millrace recompute shop-checks");
+
+            server.run("recompute shop-views --yes");
+            server.run("recompute shop-checks --yes");
+            await().untilAsserted(() -> server.run("get shop --exit-code"));
+            assertThat(server.run("diff " + file)).contains("no changes");
+            server.run("verify shop");
+
+            Files.writeString(file, PIPELINE + checks.replace("99", "98"));
+            assertThat(server.run("diff " + file)).contains("98").doesNotContain("--recompute");
+        }
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_query_that_lacks_a_column_is_refused_before_anything_is_cleared() throws IOException {
+        createShop();
+        try (var server = new LocalServer(folder)) {
+            String apply = "apply " + folder.resolve("pipeline.yaml");
+            server.run(apply);
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
+
+            rebuildOrders("price INTEGER");
+            assertThat(server.run(1, "recompute shop --yes")).contains("no column 'amount'");
+
+            views.replaceAll((name, query) ->
+                    query.replace("max(amount)", "max(price)").replace("SELECT amount", "SELECT price AS amount"));
+            writeViews();
+            server.run(apply + " --recompute --yes");
+            assertThat(server.run(1, "rollback shop --recompute --yes")).contains("no column 'amount'");
+
+            Sql.execute(url("shop"), "UPDATE orders SET price = price + 1");
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
+        }
+    }
+
+    /** SQLite can't alter a column's type. */
+    private void rebuildOrders(String lastColumn) {
+        Sql.execute(url("shop"), """
+                BEGIN;
+                CREATE TABLE next (id INTEGER PRIMARY KEY, customer INTEGER, %s);
+                INSERT INTO next SELECT * FROM orders;
+                DROP TABLE orders;
+                ALTER TABLE next RENAME TO orders;
+                COMMIT""".formatted(lastColumn));
+    }
+
+    @Test
     void a_target_follows_a_file_that_gets_its_first_decimal_and_then_loses_its_rows() throws IOException {
         Files.writeString(folder.resolve("pipeline.yaml"), """
                 name: shop

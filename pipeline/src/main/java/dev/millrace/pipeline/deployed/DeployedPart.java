@@ -1,10 +1,12 @@
 package dev.millrace.pipeline.deployed;
 
+import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plugin.PluginNotFoundException;
+import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -13,6 +15,7 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.Outline;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,6 +97,17 @@ public record DeployedPart(
                         Set.of(), // Its group has no offsets for a global table, so that topic never expires.
                         topics.inputPatterns().stream().map(Pattern::compile).toList(),
                         outline.job(part.name(), part.config()).isPresent());
+    }
+
+    /** Returns this part with the config that a rollout gives it. A change hides secrets, so those stay. */
+    public DeployedPart after(List<Change> rollout) {
+        Map<String, String> next = new HashMap<>(config);
+        rollout.stream()
+                .filter(change -> change.connector().equals(connector) && change.action() == Change.Action.UPDATE)
+                .flatMap(change -> change.settings().stream())
+                .filter(setting -> !String.valueOf(setting.after()).contains(LiteralSecrets.HIDDEN))
+                .forEach(setting -> next.compute(setting.name(), (name, before) -> setting.after()));
+        return new DeployedPart(connector, pipeline, type, next, reader, claims, wiring);
     }
 
     /** Returns the consumer group of a sink, or the application id of a job. */

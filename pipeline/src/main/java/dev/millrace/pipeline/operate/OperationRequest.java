@@ -1,7 +1,10 @@
 package dev.millrace.pipeline.operate;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.millrace.connect.deploy.Change;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * The arguments of an operation.
@@ -9,11 +12,22 @@ import java.util.Locale;
  * @param name a pipeline, or the connector of one of its parts
  * @param tables empty for all
  * @param outputs for {@link Action#CLEAR}, the topics that the next code writes
+ * @param rollback for {@link Action#CLEAR}, the changes of the rollback that follows
  */
-public record OperationRequest(Action action, String name, List<String> tables, List<String> outputs, boolean dryRun) {
+public record OperationRequest(
+        Action action,
+        String name,
+        List<String> tables,
+        List<String> outputs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Change> rollback,
+        boolean dryRun) {
+
+    public OperationRequest {
+        rollback = Objects.requireNonNullElse(rollback, List.of());
+    }
 
     public OperationRequest(Action action, String name, List<String> tables, boolean dryRun) {
-        this(action, name, tables, List.of(), dryRun);
+        this(action, name, tables, List.of(), List.of(), dryRun);
     }
 
     public enum Action {
@@ -36,7 +50,7 @@ public record OperationRequest(Action action, String name, List<String> tables, 
     }
 
     public OperationRequest asDryRun() {
-        return new OperationRequest(action, name, tables, outputs, true);
+        return new OperationRequest(action, name, tables, outputs, rollback, true);
     }
 
     /** Returns a name for messages, such as {@code reload of shop}. */

@@ -14,6 +14,8 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.sql.ChecksQuery;
+import dev.millrace.pipeline.sql.ViewInputs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -92,9 +94,22 @@ public record Outline(
         return topics.stream().sorted().toList();
     }
 
-    /** Returns the topics of a job, unless it has got other code or settings without its pipeline, as in a rollback. */
+    /** Returns the topics of a job, unless it may have got others without its pipeline, as in a rollback. */
     public Optional<Job> job(String connector, Map<String, String> config) {
-        return Optional.ofNullable(jobs.get(connector)).filter(job -> job.fingerprint() == fingerprint(config));
+        return Optional.ofNullable(jobs.get(connector))
+                .filter(job -> job.fingerprint() == fingerprint(config) || isQueryWith(job, config));
+    }
+
+    private static boolean isQueryWith(Job topics, Map<String, String> config) {
+        Map<String, List<String>> views = ViewInputs.of(config);
+        List<String> inputs = views.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .toList();
+        boolean hasSameOutputs =
+                !ChecksQuery.namesIn(config).isEmpty() || sorted(views.keySet()).equals(topics.outputs());
+        return !views.isEmpty() && hasSameOutputs && inputs.equals(topics.inputs());
     }
 
     /** Returns this outline as that of other configs, by connector. */

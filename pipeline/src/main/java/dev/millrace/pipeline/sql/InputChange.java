@@ -5,6 +5,7 @@ import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,24 @@ public record InputChange(List<String> columns, boolean widens) {
                 .filter(column -> Column.named(column.name(), formerColumns).isEmpty())
                 .forEach(column -> phrases.add(column.name() + " is new"));
         return Optional.of(new InputChange(phrases, widens));
+    }
+
+    /** Returns a phrase for each type and key of a table that may make the results of a plan wrong. A lost column is none of them. */
+    public static List<String> misfits(Table planned, Table present) {
+        List<String> phrases = new ArrayList<>();
+        for (Column was : planned.columns()) {
+            Column.named(was.name(), present.columns())
+                    .filter(is -> !is.plain().equals(was.plain()))
+                    .ifPresent(is -> phrases.add("column " + was.name() + " of " + planned.topic()
+                            + " has changed from " + typeOf(was) + " to " + typeOf(is)));
+        }
+        // A former key that contains the present one is still unique.
+        if (!planned.key().isEmpty()
+                && (present.key().isEmpty() || !planned.key().containsAll(present.key()))) {
+            phrases.add("the key of " + planned.topic() + " has changed from " + planned.key() + " to "
+                    + (present.key().isEmpty() ? "none" : present.key()));
+        }
+        return phrases;
     }
 
     /** Returns all that a plan has from its job and its input, but for the text and the columns. */

@@ -33,11 +33,22 @@ import java.util.stream.Stream;
 public record JavaFunctions(ClassLoader loader) implements Environment {
 
     private static final Pattern VERSION = Pattern.compile("\"function\":\"[^\"]+@(\\p{XDigit}+)\"");
+    private static final Pattern CLASS = Pattern.compile("\"function\":\"[^\"@]+@([^\"@]+)@");
 
     /** Returns the version of the functions that a stored plan calls; empty without any. */
     public static String versionIn(String plan) {
         Matcher id = VERSION.matcher(LongSettings.unpack(plan));
         return id.find() ? id.group(1) : "";
+    }
+
+    /** Returns a lookup of the functions in those classes that a stored plan calls. */
+    public Function<String, List<UserFunction>> declareAsIn(String plan) {
+        List<String> classes = CLASS.matcher(LongSettings.unpack(plan))
+                .results()
+                .map(id -> id.group(1))
+                .distinct()
+                .toList();
+        return classes.isEmpty() ? name -> List.of() : declare(classes, versionIn(plan));
     }
 
     /** Returns a lookup of overloads by name. It runs none of the user's code, and still works after the loader is closed. */

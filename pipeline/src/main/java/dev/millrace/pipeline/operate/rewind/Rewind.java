@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.rewind;
 
+import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.history.Footprint;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.TargetState;
@@ -9,6 +10,7 @@ import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.PipelineException;
@@ -21,7 +23,9 @@ import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.pipeline.operate.purge.BrokerCleanup;
 import dev.millrace.pipeline.operate.purge.SchemaCleanup;
+import dev.millrace.pipeline.operate.replan.Replanning;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.streams.evolution.TopicRole;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -73,6 +78,7 @@ public final class Rewind {
         context.progress("checking topics and targets");
         suspension.requireFree(extent.connectors());
         Stream.concat(extent.jobs().stream(), extent.sinks().stream()).forEach(Rewind::requireEarliest);
+        Map<String, Map<String, String>> plans = newPlans(request);
         var renewal = new TopicRenewal(context, suspension);
         // Without its state, a job has no way back.
         requireWhole(extent.jobs().stream()
@@ -99,6 +105,7 @@ public final class Rewind {
             try {
                 suspension.stop(extent.connectors());
                 clear(renewal);
+                plans.forEach(this::deploy);
             } catch (KafkaException e) {
                 throw new ConnectException(e.getMessage() + "; the parts stay stopped until you repeat the command", e);
             }
@@ -109,7 +116,27 @@ public final class Rewind {
                 ofSinks = context.isLive() ? warningsOfSinks() : ofSinks;
             }
         }
-        return report(request.dryRun(), ofSinks);
+        return report(request.dryRun(), plans.keySet(), ofSinks);
+    }
+
+    /** A run plans its queries from its file, and so does {@code apply}. Those of a rollback are only tried, since they are not deployed yet. */
+    private Map<String, Map<String, String>> newPlans(OperationRequest request) {
+        boolean precedesRollout = request.action() == OperationRequest.Action.CLEAR;
+        if (!context.isLive() || (precedesRollout && request.rollback().isEmpty())) {
+            return Map.of();
+        }
+        List<DeployedPart> parts = extent.pipeline().all().stream()
+                .map(part -> part.after(request.rollback()))
+                .toList();
+        var plans = new Replanning(worker, parts, extent.connectors(), warnings).plan();
+        return precedesRollout ? Map.of() : plans;
+    }
+
+    private void deploy(String job, Map<String, String> config) {
+        ApplyReport report = new Deployments(worker, worker.clock()).edit(job, config, false);
+        if (report.failed()) {
+            throw new ConnectException("the new plan of " + job + " is refused: " + report.problems());
+        }
     }
 
     /** @throws PipelineException when one of these inputs of the jobs has lost its beginning, and is not filled again */
@@ -246,9 +273,12 @@ public final class Rewind {
         Set<String> topics = new TreeSet<>(extent.topics());
         extent.sources().forEach(source -> topics.addAll(source.resent()));
         for (String part : extent.connectors()) {
+            boolean isJob =
+                    extent.jobs().stream().anyMatch(job -> job.connector().equals(part));
+            Predicate<Problem> ends = due ->
+                    DueRepairs.isAbout(due, topics) || (isJob && !due.code().isLoss());
             Futures.get(
-                    new DueRepairs(worker.writable())
-                            .update(part, problem -> DueRepairs.isAbout(problem, topics), List.of()),
+                    new DueRepairs(worker.writable()).update(part, ends, List.of()),
                     "remove the due repairs of " + part);
         }
     }
@@ -334,7 +364,7 @@ public final class Rewind {
                 .toList();
     }
 
-    private OperationReport report(boolean dryRun, List<String> ofSinks) {
+    private OperationReport report(boolean dryRun, Set<String> planned, List<String> ofSinks) {
         List<String> read = extent.sources().stream()
                 .flatMap(source -> source.emptied().stream())
                 .distinct()
@@ -355,6 +385,7 @@ public final class Rewind {
         line.accept("replace the old rows in the targets of *", sinks);
         line.accept("read * again", read);
         line.accept("send all rows of * again", resent);
+        line.accept("plan * for the present columns", planned);
         line.accept("compute * from the beginning", jobs);
         warnings.forEach(warning -> lines.add("warning: " + warning));
         String destroys = extent.topics().isEmpty()

@@ -1,8 +1,10 @@
 package dev.millrace.pipeline.operate.runner;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.OperationRequest.Action;
@@ -37,6 +39,10 @@ public final class OperationsResource {
             @Nullable String name,
             @Nullable List<String> tables,
             @Nullable List<String> outputs,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<Change> rollback,
+
             boolean dryRun) {}
 
     /** The answer for the last verification, which is null before the first. */
@@ -101,6 +107,7 @@ public final class OperationsResource {
                         body.name(),
                         tables,
                         Objects.requireNonNullElse(body.outputs(), List.of()),
+                        Objects.requireNonNullElse(body.rollback(), List.of()),
                         body.dryRun()));
     }
 

@@ -14,6 +14,9 @@ import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
+import dev.millrace.pipeline.operate.replan.PlanFit;
+import dev.millrace.pipeline.operate.replan.PresentTables;
+import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.verdict.CheckResults;
 import dev.millrace.pipeline.verdict.TableVerdict;
 import dev.millrace.pipeline.verdict.Verdicts;
@@ -52,6 +55,7 @@ final class Inspection implements AutoCloseable {
     private final Transit transit;
     private final Inputs inputs;
     private final JobGaps gaps;
+    private final PresentTables present;
     private final List<String> tables;
     private final List<SinkCheck> sinks;
     private final Map<String, DeployedPart> queries = new TreeMap<>();
@@ -64,6 +68,7 @@ final class Inspection implements AutoCloseable {
         this.transit = new Transit(context, pulse);
         this.inputs = new Inputs(worker, pipeline, pulse);
         this.gaps = new JobGaps(worker, pipeline);
+        this.present = new PresentTables(worker, pipeline.all());
         this.tables = request.tables();
         this.sinks = pipeline.selected().stream()
                 .flatMap(part -> Stream.concat(Stream.of(part), pipeline.downstream(part).stream()))
@@ -142,7 +147,9 @@ final class Inspection implements AutoCloseable {
                 .map(job -> new QueryCheck(worker, job))
                 .toList();
         for (QueryCheck check : checks) {
-            check.run(pipeline, transit, pulse);
+            if (planFits(check.job, check.findings)) {
+                check.run(pipeline, transit, pulse);
+            }
             all.add(check.findings);
         }
         var computed = new QueryPlan(
@@ -174,6 +181,16 @@ final class Inspection implements AutoCloseable {
         return new Verdict(ofSinks.name(), all);
     }
 
+    /** An outdated plan would only agree with its own wrong result. */
+    private boolean planFits(DeployedPart job, Findings findings) {
+        try {
+            present.fitOf(job).flatMap(PlanFit::misfit).ifPresent(reason -> findings.fail(reason, null));
+        } catch (KafkaException e) {
+            findings.fail("the present columns of its tables can't be read", e);
+        }
+        return !findings.hasFailed();
+    }
+
     private long lettersOfEnds() {
         return pipeline.all().stream()
                 .filter(part -> part.type() != ConnectorType.JOB)
@@ -197,7 +214,9 @@ final class Inspection implements AutoCloseable {
         List<Findings> failed = new ArrayList<>();
         for (DeployedPart part : tables.isEmpty() ? pipeline.selected() : List.<DeployedPart>of()) {
             var findings = new Findings(part);
-            CheckResults.read(worker, part.config()).forEach(findings::onFailedCheck);
+            if (!ChecksQuery.namesIn(part.config()).isEmpty() && planFits(part, findings)) {
+                CheckResults.read(worker, part.config()).forEach(findings::onFailedCheck);
+            }
             if (!findings.agree()) {
                 failed.add(findings);
             }

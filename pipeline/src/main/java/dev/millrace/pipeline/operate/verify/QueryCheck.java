@@ -49,6 +49,7 @@ final class QueryCheck {
 
     private static final int ROWS_PER_MEMORY_CHECK = 500;
 
+    final DeployedPart job;
     final Findings findings;
     final TopicRows format;
 
@@ -56,7 +57,7 @@ final class QueryCheck {
     final List<QueryPlan.View> views = new ArrayList<>();
 
     private final RunningWorker worker;
-    private final DeployedPart job;
+
     private final QueryPlan plan;
     private final List<String> code;
 

@@ -19,8 +19,8 @@ public record OperationClient(RestClient client) implements Operations {
 
     @Override
     public OperationState start(OperationRequest request) {
-        var body =
-                new OperationsResource.Arguments(request.name(), request.tables(), request.outputs(), request.dryRun());
+        var body = new OperationsResource.Arguments(
+                request.name(), request.tables(), request.outputs(), request.rollback(), request.dryRun());
         return RestClient.as(
                 client.send("POST", ROUTES + RestClient.path(request.action().word()), body), OperationState.class);
     }

@@ -16,6 +16,7 @@ import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.operate.replan.PlanWatch;
 import dev.millrace.pipeline.operate.rewind.Sweeper;
 import dev.millrace.pipeline.operate.runner.HeldParts;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
@@ -227,7 +228,8 @@ record RunSession(
             });
             if (!untilDone) {
                 sweeper.start();
-                try (TableWatch tables = TableWatch.start(worker)) {
+                try (TableWatch tables = TableWatch.start(worker);
+                        PlanWatch plans = PlanWatch.start(worker)) {
                     watch.untilStopped(renewal);
                 }
                 descriptions.keepTopics(worker.worker(), graph, true);

@@ -13,6 +13,7 @@ import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.connect.worker.supervision.HeapWatch;
 import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.notify.Notifier;
+import dev.millrace.pipeline.operate.replan.PlanWatch;
 import dev.millrace.pipeline.operate.rewind.Sweeper;
 import dev.millrace.pipeline.verdict.TableWatch;
 import dev.millrace.server.config.AllowedHosts;
@@ -59,6 +60,7 @@ class ConnectService {
     private volatile @Nullable Notifier notifier;
     private volatile @Nullable Sweeper sweeper;
     private volatile @Nullable TableWatch tables;
+    private volatile @Nullable PlanWatch plans;
     private volatile boolean started;
     private volatile boolean stopped;
 
@@ -195,6 +197,7 @@ class ConnectService {
             notifier = held ? null : Notifier.start(here);
             sweeper = held ? null : Sweeper.start(here);
             tables = held ? null : TableWatch.start(here);
+            plans = held ? null : PlanWatch.start(here);
         }
         return here;
     }
@@ -206,6 +209,7 @@ class ConnectService {
         Optional.ofNullable(notifier).ifPresent(Notifier::close);
         Optional.ofNullable(sweeper).ifPresent(Sweeper::close);
         Optional.ofNullable(tables).ifPresent(TableWatch::close);
+        Optional.ofNullable(plans).ifPresent(PlanWatch::close);
         if (worker != null) {
             worker.close();
         }

@@ -31,7 +31,8 @@ public record Column(String name, SqlType type, @Nullable Mark mark) {
         return new Column(name, type, other);
     }
 
-    Column plain() {
+    /** Returns this column without the names of {@linkplain SqlType#foreign foreign types}, which earlier plans lack. */
+    public Column plain() {
         return new Column(name, type.plain(), mark);
     }
 }

@@ -75,7 +75,13 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
                 .sorted()
                 .toList();
         var call = new OperationCall(invocation, new OperationClient(client));
-        var clearing = new OperationRequest(OperationRequest.Action.CLEAR, name, inputs, rollout.outputs(), dryRun);
+        var clearing = new OperationRequest(
+                OperationRequest.Action.CLEAR,
+                name,
+                inputs,
+                rollout.outputs(),
+                declared.isEmpty() ? planned.changes() : List.of(),
+                dryRun);
         boolean isOfChecks = declared.stream()
                 .anyMatch(part -> part.name().equals(name)
                         && !ChecksQuery.namesIn(part.config()).isEmpty());
