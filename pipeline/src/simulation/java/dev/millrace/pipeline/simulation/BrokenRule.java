@@ -116,6 +116,9 @@ enum BrokenRule {
     DATES_VIEW_BY_NEWEST_POSITION(
             TRUE_VERDICTS, "connect.position.PositionTimes", "!read.isBehind(ends, topics)", "true"),
     LISTS_UNFILLED_TABLE(WHOLE_STATES, "connect.position.Announcer", "!isLoading && stored.states.isEmpty()", "false"),
+    KEEPS_OUTDATED_VIEW_GREEN(
+            TRUE_VERDICTS, "pipeline.operate.replan.PlanWatch", "!found.isEmpty() && keepsPlan(job)", "job == null"),
+    RECOMPUTES_WITH_OUTDATED_PLAN(HEALING, "pipeline.operate.rewind.Rewind", "plans.forEach(this::deploy);", ""),
     IGNORES_MIRROR_WITHOUT_TABLES(
             TRUE_VERDICTS,
             "pipeline.verdict.Verdicts",

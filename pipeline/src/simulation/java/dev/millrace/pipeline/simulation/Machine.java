@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.pipeline.expiry.Expiry;
+import dev.millrace.pipeline.operate.replan.PlanWatch;
 import dev.millrace.pipeline.operate.rewind.Sweeper;
 import dev.millrace.pipeline.operate.runner.OperationRunner;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
@@ -85,7 +86,7 @@ final class Machine {
     }
 
     /** Returns the verdicts that the worker's metrics and web hooks have. */
-    private static List<TableVerdict> verdictsOf(Services services) {
+    static List<TableVerdict> verdictsOf(Services services) {
         ConnectWorker worker = services.worker();
         return Verdicts.of(
                         worker.worker(),
@@ -117,6 +118,7 @@ final class Machine {
                 var operations = new OperationRunner(worker);
                 worker.onPeerCall(OperationRunner.PEER_SERVICE, operations::answerPeer);
                 Sweeper.start(worker);
+                PlanWatch.start(worker);
                 Expiry.start(worker);
                 services = new Services(worker, TableWatch.start(worker), operations);
             } catch (KafkaException e) {

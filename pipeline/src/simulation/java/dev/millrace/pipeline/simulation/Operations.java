@@ -4,9 +4,11 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.OperationRequest.Action;
 import dev.millrace.pipeline.simulation.database.Workload;
-import dev.millrace.pipeline.simulation.result.KnownFault;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.simulation.Timeline;
+import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Table;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -60,9 +62,9 @@ final class Operations {
         acts.get(name).run();
     }
 
-    private void rewind(Action action, String part) throws InterruptedException {
+    private void rewind(Action action, String part) throws SQLException, InterruptedException {
         String name = time.oneIn(2) ? Layout.PIPELINE : Layout.connectorOf(part);
-        operator.operate(new OperationRequest(action, name, List.of(), false));
+        replan(() -> operator.operate(new OperationRequest(action, name, List.of(), false)));
         world.events().tell("the " + action.word() + " of " + name + " has ended");
     }
 
@@ -101,19 +103,58 @@ final class Operations {
         alter(workload::widenAmount);
     }
 
-    /** Changes the orders in a way that the plans of their views do not fit. */
+    /** Changes the orders. The operator does not know of that, and looks at the verdicts some time later. */
     private void alter(Act alteration) throws SQLException, InterruptedException {
-        boolean recomputes =
-                !world.layout().jobs().isEmpty() && world.run().excuses(KnownFault.OUTDATED_PLAN_SPOILS_VIEW);
-        if (recomputes) {
+        List<Table> planned = plannedTables();
+        alteration.run();
+        if (!fit(planned)) {
+            world.events().count("operation: a change outdates a plan");
             world.excuses().onOutdatedPlan();
         }
-        alteration.run();
-        if (recomputes) {
-            Scheduler.pause(world.drawMs(PAUSE_MS_MAX / 4));
-            world.events().tell("apply --recompute");
-            operator.applyAndRecompute();
-            world.excuses().onRecomputed();
+        Scheduler.pause(world.drawMs(PAUSE_MS_MAX));
+        followAdvice();
+    }
+
+    /** Runs the command that a verdict advises, if there is one. The manual allows {@code apply --recompute} too. */
+    void followAdvice() throws SQLException, InterruptedException {
+        String part = operator.advisedRecompute().orElse(null);
+        if (part != null) {
+            // One way for the whole run, or a later apply would hide that the advice has failed.
+            boolean applies = world.run().seed() % 4 == 0;
+            world.events().tell(applies ? "apply --recompute" : "recompute " + part + ", as advised");
+            world.events().count("operator: mends an outdated view");
+            replan(
+                    applies
+                            ? operator::applyAndRecompute
+                            : () -> operator.operate(new OperationRequest(Action.RECOMPUTE, part, List.of(), false)));
         }
+    }
+
+    private void replan(Act command) throws SQLException, InterruptedException {
+        world.excuses().onReplanning();
+        command.run();
+        if (!fit(plannedTables())) {
+            world.excuses().onOutdatedPlan();
+        } else {
+            world.excuses().onFittingPlan();
+        }
+    }
+
+    private List<Table> plannedTables() throws InterruptedException {
+        return world.layout().jobs().isEmpty() ? List.of() : operator.plannedTables(View.FIRST_JOB);
+    }
+
+    /** Returns whether a plan has the present type of the orders' amount, and a key of theirs that is unique. */
+    private boolean fit(List<Table> planned) {
+        List<String> key = world.shop().table(Workload.ORDERS).key();
+        return planned.stream()
+                .filter(table -> table.topic().endsWith(Workload.ORDERS))
+                .allMatch(orders -> orders.key().containsAll(key)
+                        && isWidened
+                                == (Column.named("amount", orders.columns())
+                                                .orElseThrow()
+                                                .type()
+                                                .kind()
+                                        == ValueType.DECIMAL));
     }
 }

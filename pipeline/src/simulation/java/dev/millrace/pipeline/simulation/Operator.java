@@ -17,7 +17,9 @@ import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
+import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
+import dev.millrace.sql.plan.Table;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs the commands of the CLI on any worker that answers, and repeats each until it succeeds, as the messages advise. */
 final class Operator {
@@ -32,6 +36,7 @@ final class Operator {
     private static final int ATTEMPTS_MAX = 40;
     private static final long RETRY_MS = 2_000;
     private static final long POLL_MS = 200;
+    private static final Pattern ADVICE = Pattern.compile("run millrace recompute (\\S+)");
 
     private final World world;
 
@@ -83,6 +88,24 @@ final class Operator {
         return report;
     }
 
+    /** Returns the part that a table's verdict advises to recompute, if a worker shows one. */
+    Optional<String> advisedRecompute() throws InterruptedException {
+        return repeat("get", Machine::verdictsOf).stream()
+                .flatMap(table -> Stream.ofNullable(table.cause()))
+                .flatMap(cause -> ADVICE.matcher(cause.text()).results())
+                .map(advice -> advice.group(1))
+                .findFirst();
+    }
+
+    /** Returns the tables that a job's deployed plan reads. */
+    List<Table> plannedTables(String job) throws InterruptedException {
+        return repeat("describe " + job, services -> {
+            services.worker().catchUp();
+            return SqlJob.tablesIn(
+                    services.worker().config(Layout.connectorOf(job)).get(SqlJob.PLAN_SETTING));
+        });
+    }
+
     /** As {@code apply --recompute}. */
     void applyAndRecompute() throws InterruptedException {
         repeat("apply --recompute", services -> {
@@ -92,6 +115,7 @@ final class Operator {
                     Layout.PIPELINE,
                     topicsOf(plan, JobTopics::inputs),
                     topicsOf(plan, JobTopics::outputs),
+                    List.of(),
                     false);
             run(services, clearing);
             deploy(services.worker(), plan);

@@ -77,16 +77,17 @@ public final class PipelineRun implements Function<Run, Outcome> {
         var operator = new Operator(world);
         operator.apply();
         events.tell("the pipeline is deployed");
-        disturb(world, operator, workload);
+        var operations = new Operations(world, operator, workload);
+        disturb(world, operator, operations, workload);
         events.tell("the faults and the traffic have ended");
-        awaitHealth(world, states, verdicts);
+        awaitHealth(world, states, verdicts, operations);
         return world;
     }
 
-    private static void disturb(World world, Operator operator, Workload workload) throws SQLException {
+    private static void disturb(World world, Operator operator, Operations operations, Workload workload)
+            throws SQLException {
         Timeline time = world.time();
         var faults = new Faults(world, operator);
-        var operations = new Operations(world, operator, workload);
         List<World.Work> troubles = drawTroubles(world, faults, operations);
         var busy = new AtomicInteger(troubles.size());
         troubles.forEach(trouble -> world.spawn("trouble", () -> {
@@ -118,7 +119,8 @@ public final class PipelineRun implements Function<Run, Outcome> {
         });
     }
 
-    private static void awaitHealth(World world, StateCheck states, VerdictCheck verdicts) {
+    private static void awaitHealth(World world, StateCheck states, VerdictCheck verdicts, Operations operations)
+            throws SQLException, InterruptedException {
         long endMs = world.time().nowMs() + HEALING_MS_MAX;
         verdicts.forget();
         while (!states.differences().isEmpty()
@@ -129,6 +131,7 @@ public final class PipelineRun implements Function<Run, Outcome> {
                         + verdicts.unhealthy(world.machines().size()));
             }
             Scheduler.pause(LOOK_MS);
+            operations.followAdvice();
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.millrace.pipeline.simulation.database.Workload;
 import dev.millrace.pipeline.simulation.events.Events;
 import dev.millrace.pipeline.simulation.result.KnownFault;
 import dev.millrace.pipeline.simulation.result.Run;
+import dev.millrace.pipeline.simulation.thread.Scheduler;
 import java.util.regex.Pattern;
 
 /** Knows when the manual allows an exception to a rule, and which known faults a run passes over. */
@@ -24,6 +25,7 @@ public final class Excuses {
     private boolean hasHaltedJob;
     private boolean hasOutdatedPlan;
     private boolean isRecomputed;
+    private long outdatedSinceMs = Long.MAX_VALUE;
 
     public Excuses(Run run, Layout layout, Events events) {
         this.events = events;
@@ -48,14 +50,25 @@ public final class Excuses {
         return isSplit;
     }
 
-    /** Notes that the jobs have plans for former types or keys, until the operator computes them again. */
+    /** Notes that a job has a plan for a former type or key. The manual allows wrong rows then, but no green verdict. */
     public void onOutdatedPlan() {
         hasOutdatedPlan = true;
         isRecomputed = false;
+        outdatedSinceMs = Math.min(outdatedSinceMs, Scheduler.time().nowMs());
     }
 
-    public void onRecomputed() {
+    /** Notes the start of a command that may replace the plan. */
+    public void onReplanning() {
+        outdatedSinceMs = Long.MAX_VALUE;
+    }
+
+    public void onFittingPlan() {
         isRecomputed = true;
+    }
+
+    /** Returns the time since which the views of the orders have an outdated plan; {@link Long#MAX_VALUE} if they may have a new one. */
+    long outdatedSinceMs() {
+        return outdatedSinceMs;
     }
 
     /** Ends the excuse for a recomputed view. Until the tables are equal, its new plan may run over rows of the former type. */

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.simulation.check;
 
 import dev.millrace.pipeline.simulation.Layout;
+import dev.millrace.pipeline.simulation.View;
 import dev.millrace.pipeline.simulation.events.Events;
 import dev.millrace.pipeline.simulation.result.Invariant;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
@@ -42,10 +43,19 @@ public final class VerdictCheck {
             Scheduler.time().trace(() -> worker + " says " + describe(verdict));
             if (verdict.verdict() == Verdict.FAILING) {
                 fail(worker + " says that a check fails, which no state of the source does");
+            } else if (verdict.verdict() == Verdict.CURRENT && isLongOutdated(table)) {
+                fail(worker + " calls " + table + " current, though its plan is for a former type or key");
             } else if (states.tables().contains(table) && states.isChecked(table)) {
                 checkTable(worker, table, verdict);
             }
         }
+    }
+
+    /** The change may take as long as a current table's rows to reach the job, and its worker then asks the source. */
+    private boolean isLongOutdated(String table) {
+        return (table.equals(View.LINES.table()) || table.equals(View.SPENDING.table()))
+                && !excuses.isCompared(table)
+                && Scheduler.time().nowMs() - BEHIND_MS - 2 * TOLERANCE_MS > excuses.outdatedSinceMs();
     }
 
     private void checkTable(String worker, String table, TableVerdict verdict) {

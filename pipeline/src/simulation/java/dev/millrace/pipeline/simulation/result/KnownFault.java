@@ -2,12 +2,6 @@ package dev.millrace.pipeline.simulation.result;
 
 /** Faults of the product that are not mended yet. A run excuses them, and {@code BrokenRulesTest} shows that it finds each without the excuse. */
 public enum KnownFault {
-    /**
-     * A view keeps its plan when a column gets another type or its input another key, and stays green. With a former key, two rows share one key
-     * of the view, so the deletion of one takes the other too. The excuse is that the operator computes the view again, as the manual demands.
-     */
-    OUTDATED_PLAN_SPOILS_VIEW(Invariant.WHOLE_STATES),
-
     /** A compared table holds no position back, so a view that joins it with a logged one shows parts of transactions. */
     COMPARED_TABLE_TEARS_JOIN(Invariant.WHOLE_STATES);
 
