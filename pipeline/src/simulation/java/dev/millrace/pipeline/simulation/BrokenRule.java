@@ -119,6 +119,7 @@ enum BrokenRule {
     KEEPS_OUTDATED_VIEW_GREEN(
             TRUE_VERDICTS, "pipeline.operate.replan.PlanWatch", "!found.isEmpty() && keepsPlan(job)", "job == null"),
     RECOMPUTES_WITH_OUTDATED_PLAN(HEALING, "pipeline.operate.rewind.Rewind", "plans.forEach(this::deploy);", ""),
+    CALLS_TORN_JOIN_CURRENT(TRUE_VERDICTS, "pipeline.verdict.Upstream", "cause = torn(cause, compared);", ""),
     IGNORES_MIRROR_WITHOUT_TABLES(
             TRUE_VERDICTS,
             "pipeline.verdict.Verdicts",

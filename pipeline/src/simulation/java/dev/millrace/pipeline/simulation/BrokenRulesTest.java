@@ -3,14 +3,11 @@ package dev.millrace.pipeline.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.simulation.result.Invariant;
-import dev.millrace.pipeline.simulation.result.KnownFault;
 import dev.millrace.pipeline.simulation.result.Outcome;
 import dev.millrace.pipeline.simulation.result.Run;
 import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
@@ -22,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the simulation: it must find each broken rule and each known fault. {@code -Dbroken} selects them by a regular expression. */
+/** Tests the simulation: it must find each broken rule. {@code -Dbroken} selects them by a regular expression. */
 @Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class BrokenRulesTest {
@@ -34,11 +31,6 @@ class BrokenRulesTest {
     static Stream<BrokenRule> selectedRules() {
         return Stream.of(BrokenRule.values())
                 .filter(rule -> SELECTED.matcher(rule.name()).matches());
-    }
-
-    static Stream<KnownFault> selectedFaults() {
-        return Stream.of(KnownFault.values())
-                .filter(fault -> SELECTED.matcher(fault.name()).matches());
     }
 
     @ParameterizedTest
@@ -53,15 +45,6 @@ class BrokenRulesTest {
         var broken = new PipelineSimulation(rule.change.compileIn(folder));
 
         find(rule.name(), rule.invariant, seed -> broken.run(new Run(seed)));
-    }
-
-    /** Once such a fault is mended, this fails until its excuse is removed. */
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("selectedFaults")
-    void a_known_fault_is_found_without_its_excuse(KnownFault fault) {
-        Set<KnownFault> others = EnumSet.complementOf(EnumSet.of(fault));
-
-        find(fault.name(), fault.invariant, seed -> PipelineSimulation.INTACT.run(new Run(seed, others)));
     }
 
     /** A defect changes the steps of a run, so another invariant may fail by chance. That does not count. */

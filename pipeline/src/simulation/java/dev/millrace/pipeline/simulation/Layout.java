@@ -62,10 +62,6 @@ public record Layout(
         return log != Shop.Log.NONE;
     }
 
-    public boolean readsInPages() {
-        return batchRows == SMALL_BATCH_ROWS;
-    }
-
     public List<View> views() {
         return Stream.of(View.values())
                 .filter(view -> jobs.contains(view.job) && (view != View.PAID || hasPayments))

@@ -61,7 +61,7 @@ public final class PipelineRun implements Function<Run, Outcome> {
                 layout.logLagMs(),
                 history::add);
         var target = new Server(Layout.SINK, folder, events, Moment.TARGET_STATEMENT);
-        var excuses = new Excuses(run, layout, events);
+        var excuses = new Excuses(layout, events);
         events.onWarnings(excuses::onWarning);
         var states = new StateCheck(history, target, excuses, events);
         var verdicts = new VerdictCheck(states, excuses, events);

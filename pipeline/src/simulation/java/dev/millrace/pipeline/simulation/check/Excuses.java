@@ -4,12 +4,10 @@ import dev.millrace.pipeline.simulation.Layout;
 import dev.millrace.pipeline.simulation.View;
 import dev.millrace.pipeline.simulation.database.Workload;
 import dev.millrace.pipeline.simulation.events.Events;
-import dev.millrace.pipeline.simulation.result.KnownFault;
-import dev.millrace.pipeline.simulation.result.Run;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
 import java.util.regex.Pattern;
 
-/** Knows when the manual allows an exception to a rule, and which known faults a run passes over. */
+/** Knows when the manual allows an exception to a rule. */
 public final class Excuses {
 
     /** The warnings by which the product gives up whole states. */
@@ -18,7 +16,6 @@ public final class Excuses {
 
     private static final String HELD_BACK = "stays behind the others";
 
-    private final Run run;
     private final Events events;
     private final Layout layout;
     private boolean isSplit;
@@ -27,9 +24,9 @@ public final class Excuses {
     private boolean isRecomputed;
     private long outdatedSinceMs = Long.MAX_VALUE;
 
-    public Excuses(Run run, Layout layout, Events events) {
+    public Excuses(Layout layout, Events events) {
         this.events = events;
-        this.run = run;
+
         this.layout = layout;
     }
 
@@ -88,10 +85,12 @@ public final class Excuses {
 
     /** Returns whether a table or view may have rows that the source never had. */
     boolean mayBeWrong(String table) {
-        boolean tears = layout.hasLog() && run.excuses(KnownFault.COMPARED_TABLE_TEARS_JOIN);
-        // Beside a log, a comparison reads its pages without a snapshot.
-        return (table.equals(View.LINES.table()) && hasOutdatedPlan)
-                || (table.equals(View.PAID.table()) && (tears || hasOutdatedPlan))
-                || (tears && table.equals(Workload.PAYMENTS) && layout.readsInPages());
+        return mayBeTorn(table)
+                || (hasOutdatedPlan && (table.equals(View.LINES.table()) || table.equals(View.PAID.table())));
+    }
+
+    /** A view that joins a compared table with a logged one may show parts of transactions. Its verdict must say so. */
+    boolean mayBeTorn(String table) {
+        return layout.hasLog() && table.equals(View.PAID.table());
     }
 }

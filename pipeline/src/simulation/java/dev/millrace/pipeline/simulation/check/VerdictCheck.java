@@ -45,6 +45,8 @@ public final class VerdictCheck {
                 fail(worker + " says that a check fails, which no state of the source does");
             } else if (verdict.verdict() == Verdict.CURRENT && isLongOutdated(table)) {
                 fail(worker + " calls " + table + " current, though its plan is for a former type or key");
+            } else if (verdict.verdict() == Verdict.CURRENT && excuses.mayBeTorn(table)) {
+                fail(worker + " calls " + table + " current, though it joins a compared table with a logged one");
             } else if (states.tables().contains(table) && states.isChecked(table)) {
                 checkTable(worker, table, verdict);
             }
@@ -105,6 +107,12 @@ public final class VerdictCheck {
                 + (verdict.cause() == null ? "" : " (" + verdict.cause().text() + ")");
     }
 
+    private boolean isOnlyTorn(TableVerdict verdict) {
+        return excuses.mayBeTorn(tableOf(verdict))
+                && !verdict.trouble()
+                && describe(verdict).contains("may show a part of a transaction");
+    }
+
     /** Forgets the verdicts so far. */
     public void forget() {
         seen.clear();
@@ -115,7 +123,7 @@ public final class VerdictCheck {
         List<String> reasons = new ArrayList<>(seen.size() < workers ? List.of("a worker does not answer") : List.of());
         for (List<TableVerdict> verdicts : seen.values()) {
             verdicts.stream()
-                    .filter(verdict -> verdict.verdict() != Verdict.CURRENT)
+                    .filter(verdict -> verdict.verdict() != Verdict.CURRENT && !isOnlyTorn(verdict))
                     .forEach(verdict -> reasons.add(describe(verdict)));
             states.tables().stream()
                     .filter(table -> verdicts.stream()
