@@ -56,17 +56,16 @@ public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks)
                 .filter(table -> table.verdict() == Verdict.CURRENT)
                 .collect(Collectors.groupingBy(
                         TableVerdict::part, Collectors.toMap(TableVerdict::name, table -> startedMs)));
-        worker.worker().storage().activities().onFreshness(bySink, Set.copyOf(worker.connectors()));
-        for (String sink : bySink.keySet()) {
+        bySink.forEach((sink, asOfMs) -> {
             try {
-                OpenSink.writeFreshness(worker.worker(), sink, worker.config(sink));
+                OpenSink.writeFreshness(worker.worker(), worker.config(sink), asOfMs);
             } catch (ConnectException e) {
                 LOG.info(
                         "The freshness of tables is not written: connector={} error={}",
                         sink,
                         worker.worker().secrets().hide(e.toString()));
             }
-        }
+        });
     }
 
     /** For a run that is stopped. Its brokers may be gone, so the last known findings count. */

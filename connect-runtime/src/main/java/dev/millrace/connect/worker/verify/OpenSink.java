@@ -10,10 +10,8 @@ import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.FormerSettings;
-import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.VerifiableSink;
-import dev.millrace.rows.contract.TargetFigures;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -62,15 +60,16 @@ public final class OpenSink implements AutoCloseable {
         }
     }
 
-    /** Has a sink write the times that {@link ActivityStore#onFreshness} has got, while its tasks may be stopped. */
-    public static void writeFreshness(RunningWorker worker, String name, Map<String, String> stored) {
+    /** See {@link VerifiableSink#writeFreshness}. */
+    public static void writeFreshness(RunningWorker worker, Map<String, String> stored, Map<String, Long> asOfMs) {
         Plugin plugin = worker.plugins().connector(stored);
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             if (plugin.newInstance(Connector.class) instanceof VerifiableSink connector) {
-                var figures = new TargetFigures();
-                worker.storage().activities().tellFreshness(name, figures);
+
                 connector.writeFreshness(
-                        FormerSettings.renamed(plugin, worker.secrets().resolve(stored)), figures);
+                        FormerSettings.renamed(plugin, worker.secrets().resolve(stored)),
+                        asOfMs,
+                        worker.storage().plan().image().connectors().keySet());
             }
         }
     }

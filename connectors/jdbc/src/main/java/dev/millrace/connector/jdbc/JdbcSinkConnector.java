@@ -13,11 +13,11 @@ import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSink;
-import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
@@ -108,9 +108,9 @@ public class JdbcSinkConnector extends SinkConnector implements TableSink, Table
     }
 
     @Override
-    public void writeFreshness(Map<String, String> settings, TargetFigures figures) {
+    public void writeFreshness(Map<String, String> settings, Map<String, Long> asOfMs, Set<String> connectors) {
         try (var target = new JdbcTarget(translation.apply(settings))) {
-            target.writeFreshness(figures);
+            target.writeFreshness(asOfMs, connectors);
         }
     }
 }

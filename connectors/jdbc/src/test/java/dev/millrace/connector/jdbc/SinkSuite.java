@@ -9,7 +9,6 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.rows.contract.TargetFigures;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -132,9 +131,8 @@ abstract class SinkSuite {
         task.put(List.of(order(0)));
         task.flush(Map.of());
         task.stop();
-        var figures = new TargetFigures();
-        figures.setFreshness(Map.of("orders", 7_000L));
-        new JdbcSinkConnector().writeFreshness(sink.settings(settings), figures);
+
+        new JdbcSinkConnector().writeFreshness(sink.settings(settings), Map.of("orders", 7_000L), Set.of());
 
         assertThat(sink.texts("SELECT as_of FROM millrace_freshness")).containsExactly("7");
     }

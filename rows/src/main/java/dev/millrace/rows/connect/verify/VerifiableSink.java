@@ -1,8 +1,8 @@
 package dev.millrace.rows.connect.verify;
 
-import dev.millrace.rows.contract.TargetFigures;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -26,7 +26,8 @@ public interface VerifiableSink {
     /**
      * Tells the target's readers how fresh its tables are, at the end of a run.
      *
-     * @param figures has the {@linkplain TargetFigures#freshness times} and the {@linkplain TargetFigures#connectors connectors}
+     * @param asOfMs the time of the source's state that each table shows, by topic
+     * @param connectors the names of all connectors of the run
      */
-    default void writeFreshness(Map<String, String> settings, TargetFigures figures) {}
+    default void writeFreshness(Map<String, String> settings, Map<String, Long> asOfMs, Set<String> connectors) {}
 }

@@ -236,15 +236,17 @@ public final class JdbcTarget implements SinkTarget {
     }
 
     /** See {@link dev.millrace.rows.connect.verify.VerifiableSink#writeFreshness}. */
-    public void writeFreshness(TargetFigures figures) {
-        Map<String, Long> times = figures.freshness();
-        if (times != null && config.writesFreshness() && config.exactlyOnce()) {
+    public void writeFreshness(Map<String, Long> asOfMs, Set<String> connectors) {
+        if (config.writesFreshness() && config.exactlyOnce()) {
+            var figures = new TargetFigures();
+            figures.setFreshness(asOfMs);
+            figures.setConnectors(connectors);
             Database open = call(Connected::database);
             var offsets = new SinkOffsets(open, config);
             open.attempt("the freshness of the tables can't be written: ", () -> {
                 if (offsets.findTable()) {
                     new FreshnessTable(open, config, offsets)
-                            .update(TableReports.tablesOf(open, times.keySet()), figures, 0);
+                            .update(TableReports.tablesOf(open, asOfMs.keySet()), figures, 0);
                 }
             });
         }
