@@ -287,6 +287,19 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_column_that_someone_has_dropped_comes_again_with_a_request_for_verification() {
+        assumeTrue(kind != TestDatabase.DUCKDB, "DuckDB alters no table that has an index");
+        source("id int primary key, v int", "(1, 5)");
+        write();
+        target("alter table t drop column v");
+        source("id int primary key, v int", "(2, 6)");
+        write();
+
+        assertThat(rows("select * from t order by id")).containsExactly("1 null", "2 6");
+        assertThat(copy.warnings.lines()).singleElement().asString().contains("'v' of table", "is added again");
+    }
+
+    @Test
     void an_empty_table_gets_a_new_column() {
         source("id int primary key", "");
         write();

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class InputTypes {
 
     private static final String REMEDY =
-            "correct the value; for a column with a new type, run the query again, or apply --recompute; in a large file, declare that type";
+            "correct the value; for a column with a new type, run the query again, or recompute its job; in a large file, declare that type";
 
     private static final Object ABSENT = new Object();
 

@@ -114,7 +114,7 @@ class TopicRowsTest {
         assertThatThrownBy(() -> pass(format, written, read, null, null, 1L << 31))
                 .isInstanceOf(UnfitValueException.class)
                 .hasMessage(
-                        "column n: the value is beyond the range of int32: correct the value; for a column with a new type, run the query again, or apply --recompute; in a large file, declare that type");
+                        "column n: the value is beyond the range of int32: correct the value; for a column with a new type, run the query again, or recompute its job; in a large file, declare that type");
         assertThatThrownBy(() -> pass(format, written, read, null, new BigDecimal("1.505"), 1L))
                 .hasMessageContaining("column price: the value has more than 2 digits after");
         assertThatThrownBy(() -> pass(format, written, read, null, new BigDecimal("100"), 1L))

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.ProblemException;
@@ -63,6 +64,7 @@ final class TableReports {
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
         tables.values().removeIf(topics -> Collections.disjoint(ownTopics, topics));
+        tables.keySet().removeIf(table -> table.table().startsWith(OwnTables.SHADOW_PREFIX));
         if (tables.keySet().stream().anyMatch(table -> table.schema() != null)) {
             tables.keySet().removeIf(table -> table.schema() == null);
         }

@@ -390,6 +390,7 @@ public final class DescribedTables {
         List<String> types = definition != null && from.own() != null ? statements.createTypes(definition) : List.of();
         TableNote note = notes.of(from.wanted());
         if (note != null) {
+            warnIfDropped(note, column.name());
             growth.onMade(note, from.made(column.name(), MadeColumn.ANNOUNCED), types);
         }
         try {
@@ -399,6 +400,19 @@ public final class DescribedTables {
             }
         } finally {
             growth.settle(table);
+        }
+    }
+
+    private void warnIfDropped(TableNote note, String column) {
+        boolean wasMade = note.made() != null
+                && note.made().columns().stream()
+                        .anyMatch(made ->
+                                made.name().equals(column) && !made.type().equals(MadeColumn.ANNOUNCED));
+        if (wasMade && statements.hasRows(note.name())) {
+            Code.UNVERIFIED.warn(
+                    "Column {} is gone and is added again, so earlier rows may lack its values; {} finds them.",
+                    statements.terms().of(note.name(), column),
+                    Term.VERIFY);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Refill;
+import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
@@ -55,7 +56,7 @@ public final class ShadowTables {
     }
 
     private TableName shadowOf(TableName table) {
-        String name = "millrace_new_" + Long.toHexString(RowHashes.hash(0, table.table()));
+        String name = OwnTables.SHADOW_PREFIX + Long.toHexString(RowHashes.hash(0, table.table()));
         return TableName.in(table.schema(), name);
     }
 
