@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,72 +49,30 @@ record StageReader(
     /** Tasks measure their backlog every two seconds, and a file sink or a job may gather records for some more. */
     static final long BEHIND_MS = 10_000;
 
-    /** Those that spoil tables although their part works. */
-    private static final Set<Code> FINDINGS = Set.of(
-            Code.DEAD_LETTERS,
-            Code.UNVERIFIED,
-            Code.NEEDS_REPAIR,
-            Code.LOST_RECORDS,
-            Code.LOST_BEGINNING,
-            Code.OUTDATED_PLAN,
-            Code.FAILED_CHECK);
-
-    /**
-     * @param views as in {@link Stage}
-     * @param lost the topics whose tables it finds no more
-     * @param gone all topics whose tables are gone from their sources
-     * @param refill returns the command that writes a topic again; null if no part writes it. Such a topic is a source itself, and owes a new
-     *     reader none of its deleted records
-     * @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs
-     */
-    Stage read(
-            Set<String> inputs,
-            Set<String> outputs,
-            Map<String, List<String>> views,
-            Set<String> lost,
-            Set<String> gone,
-            Function<String, @Nullable String> refill,
-            @Nullable List<Problem> atEnd) {
-        Map<String, Cause> causes = new HashMap<>();
+    /** @param atEnd the findings at the end of a run, which replace the slightly older status; null while the part runs */
+    Stage read(PartTopics topics, @Nullable List<Problem> atEnd) {
+        Map<String, Set<String>> tables = new HashMap<>(tables(topics.inputs()));
+        var causes = new Causes(details, topics, tables.keySet());
         if (atEnd == null) {
-            Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
-                    .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
+            addState(causes, topics);
+            causes.addFindings();
+        } else {
+            // No check follows the end of a run.
+            atEnd.stream().filter(found -> found.code() != Code.UNVERIFIED).forEach(causes::add);
         }
-
-        Map<String, Set<String>> tables = new HashMap<>(tables(inputs));
-        Cause ofAll = atEnd == null ? state(inputs) : null;
-        if (hasNeverRun && ofAll != null && ofAll.verdict() == Verdict.STOPPED) {
-            outputs.forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
-        }
-        for (Problem found : atEnd == null ? findings() : atEnd) {
-            String subject = found.subject() == null ? "" : found.subject().name();
-            String command = found.code().isLoss() ? refill.apply(subject) : null;
-            if ((found.code() == Code.LOST_BEGINNING && command == null)
-                    || (found.code() == Code.UNVERIFIED && atEnd != null)) {
-                continue;
-            }
-            Cause cause = causeOf(command == null ? found : found.withText(found, ": ", command));
-            List<String> readers = viewsThatRead(subject, views);
-            boolean isOfFormerTable = details.type() == ConnectorType.SINK && gone.contains(subject);
-            if (tables.containsKey(subject) || outputs.contains(subject)) {
-                causes.merge(subject, cause, Cause::worse);
-            } else if (!readers.isEmpty()) {
-                readers.forEach(view -> causes.merge(view, cause, Cause::worse));
-            } else if (!isOfFormerTable) {
-                ofAll = ofAll == null ? cause : ofAll.worse(cause);
-            }
-        }
-        lost.forEach(topic -> causes.put(
-                topic,
-                cause(
-                        Verdict.STOPPED,
-                        Code.MISSING_TABLE,
-                        "finds no table for " + topic + "; restore it, or take it out of its sink")));
+        topics.lost()
+                .forEach(topic -> causes.put(
+                        topic,
+                        cause(
+                                Verdict.STOPPED,
+                                Code.MISSING_TABLE,
+                                "finds no table for " + topic + "; restore it, or take it out of its sink")));
         Map<String, Long> rows = new HashMap<>();
         details.tasks().forEach(task -> rows.putAll(task.activity().rows()));
         // The copy of a dropped or renamed table keeps a verdict until the user drops it too.
         Set<String> frozen = rows.keySet().stream()
-                .filter(topic -> gone.contains(topic) && !inputs.contains(topic))
+                .filter(topic ->
+                        topics.gone().contains(topic) && !topics.inputs().contains(topic))
                 .collect(Collectors.toSet());
         for (String topic : frozen) {
             tables.put(topic, Set.of());
@@ -125,16 +82,16 @@ record StageReader(
                             Verdict.STOPPED,
                             null,
                             "keeps the last rows of " + topic
-                                    + ", whose table is gone from the source; restore that table, or drop this one"));
+                                    + ", which is not mirrored any more; drop this copy, or restore its source"));
         }
         return new Stage(
                 plan.name(),
                 tables,
-                inputs,
-                outputs,
-                views,
-                ofAll,
-                causes,
+                topics.inputs(),
+                topics.outputs(),
+                topics.views(),
+                causes.ofAll(),
+                causes.byTopic(),
                 atEnd == null ? asOf() : null,
                 atEnd == null ? times() : Map.of(),
                 topicsIn(Phase.COMPARED).collect(Collectors.toSet()),
@@ -143,11 +100,16 @@ record StageReader(
                 rows);
     }
 
-    private static List<String> viewsThatRead(String topic, Map<String, List<String>> views) {
-        return views.entrySet().stream()
-                .filter(view -> view.getValue().contains(topic))
-                .map(Map.Entry::getKey)
-                .toList();
+    private void addState(Causes causes, PartTopics topics) {
+        Stream.concat(topicsIn(Phase.LOADING), topicsIn(Phase.WAITING).filter(topic -> !restsAtPosition(topic)))
+                .forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "reads " + topic)));
+        Cause state = state(topics.inputs());
+        if (state != null) {
+            causes.addForAll(state);
+            if (hasNeverRun && state.verdict() == Verdict.STOPPED) {
+                topics.outputs().forEach(topic -> causes.put(topic, cause(Verdict.LOADING, null, "has yet to start")));
+            }
+        }
     }
 
     private Stream<String> topicsIn(Phase phase) {
@@ -183,33 +145,6 @@ record StageReader(
                 : ChecksQuery.namesIn(plan.config()).stream()
                         .distinct()
                         .collect(Collectors.toMap(ChecksQuery::title, check -> inputs));
-    }
-
-    private List<Problem> findings() {
-        Stream<Problem> stored = details.connector().activity().problems().stream()
-                .filter(problem -> FINDINGS.contains(problem.code()) && !problem.isWarning());
-        Stream<Problem> standing = details.tasks().stream()
-                .flatMap(task -> task.activity().problems().stream())
-                .filter(problem -> problem.code() == Code.UNCERTAIN_ROWS);
-        return Stream.concat(stored, standing).toList();
-    }
-
-    /** The texts of failed checks and of warnings may quote rows. */
-    private Cause causeOf(Problem found) {
-        return switch (found.code()) {
-            case FAILED_CHECK ->
-                cause(
-                        Verdict.FAILING,
-                        found.code(),
-                        found.subject() == null ? "has results that can't be read" : "has found rows");
-            case UNCERTAIN_ROWS ->
-                cause(
-                        Verdict.INCOMPLETE,
-                        found.code(),
-                        "may have missed rows or values; see millrace describe " + plan.name());
-            case UNVERIFIED -> cause(Verdict.LOADING, null, "has yet to look for outdated rows in its target");
-            default -> new Cause(Verdict.INCOMPLETE, plan.name(), found.code(), found.toString());
-        };
     }
 
     private @Nullable Cause state(Set<String> inputs) {

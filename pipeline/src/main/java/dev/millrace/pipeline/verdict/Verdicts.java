@@ -168,6 +168,8 @@ public final class Verdicts {
                 positions == null || part.type() != ConnectorType.SINK ? Map.of() : positions.timesOfNewReader(inputs);
         boolean writesPositions = part.type() == ConnectorType.JOB || Mirror.isEnabled(part.config());
         boolean hasNeverRun = writesPositions && positions != null && positions.lacksClaim(name);
+        var topics =
+                new PartTopics(inputs, outputs, ViewInputs.of(plan.config()), wanted(lostBy(part)), lost, this::refill);
         return new StageReader(
                         plan,
                         worker.statuses().details(plan, part.type()),
@@ -177,14 +179,7 @@ public final class Verdicts {
                         isLoading,
                         hasNeverRun,
                         nowMs)
-                .read(
-                        inputs,
-                        outputs,
-                        ViewInputs.of(plan.config()),
-                        wanted(lostBy(part)),
-                        lost,
-                        this::refill,
-                        atEnd.get(name));
+                .read(topics, atEnd.get(name));
     }
 
     private @Nullable String refill(String topic) {

@@ -41,12 +41,13 @@ class StageReaderTest {
         Set<String> inputs = type == ConnectorType.SOURCE ? Set.of() : Set.of("orders", "customers");
         return new StageReader(plan, details, mirror, position, Map.of(), false, hasNeverRun, NOW_MS)
                 .read(
-                        inputs,
-                        views.keySet(),
-                        views,
-                        Set.of(),
-                        gone,
-                        topic -> topic.equals("orders") ? "millrace reload shop" : null,
+                        new PartTopics(
+                                inputs,
+                                views.keySet(),
+                                views,
+                                Set.of(),
+                                gone,
+                                topic -> topic.equals("orders") ? "millrace reload shop" : null),
                         null);
     }
 
@@ -144,5 +145,43 @@ class StageReaderTest {
         Cause cause = read(ConnectorType.SOURCE).cause();
         assertThat(cause.verdict()).isEqualTo(Verdict.INCOMPLETE);
         assertThat(cause.text()).contains("millrace describe part").doesNotContain("secret");
+    }
+
+    @Test
+    void a_job_that_fails_on_a_value_of_a_new_type_is_stopped_by_its_outdated_plan() {
+        trouble = new Trouble(Trouble.State.RETRYING, about("orders", Code.BAD_ROW), 0);
+        Cause cause =
+                read(ConnectorType.JOB, about("sales", Code.OUTDATED_PLAN)).cause();
+        assertThat(cause.verdict()).isEqualTo(Verdict.STOPPED);
+        assertThat(cause.code()).isEqualTo(Code.OUTDATED_PLAN);
+    }
+
+    @Test
+    void the_copy_of_a_dropped_table_is_stopped_while_the_target_has_it() {
+        gone = Set.of("notes", "drafts");
+        Activity idle = Activity.NONE;
+        var counting = new Activity(
+                idle.state(),
+                idle.configOffset(),
+                idle.flow(),
+                0,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                Map.of("notes", 3L, "orders", 5L),
+                Map.of());
+        tasks = List.of(new StatusDetails.Part(0, RunState.RUNNING, "", null, counting));
+        Stage sink = read(ConnectorType.SINK);
+        assertThat(sink.tables()).containsOnlyKeys("orders", "customers", "notes");
+        assertThat(sink.frozen()).containsExactly("notes");
+        assertThat(sink.causes().get("notes").verdict()).isEqualTo(Verdict.STOPPED);
     }
 }

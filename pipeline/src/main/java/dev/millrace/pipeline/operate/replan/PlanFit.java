@@ -57,7 +57,7 @@ public record PlanFit(DeployedPart job, StoredQuery query, QueryPlan plan, Map<S
     public Optional<String> misfit() {
         return plan.tables().stream()
                 .flatMap(this::lossesOf)
-                .map(lost -> lost + " is gone: restore it, or change the query and use apply --recompute")
+                .map(lost -> lost + " is gone: restore it, or change the query and apply its file with --recompute")
                 .findFirst()
                 .or(() -> outdatedViews().stream().map(Problem::toString).findFirst());
     }

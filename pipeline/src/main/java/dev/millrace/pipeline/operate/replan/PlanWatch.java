@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.replan;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.storage.DueRepairs;
@@ -19,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,10 +43,10 @@ public final class PlanWatch implements AutoCloseable {
     /** The last look at each job. */
     private final Map<String, Look> looks = new HashMap<>();
 
-    /** @param schemaChanges of each instance on this worker; empty if the look has failed */
-    private record Look(Map<JobTask, Long> schemaChanges, long endMs) {
+    /** @param schemaChanges of each instance on this worker; null if the look has failed */
+    private record Look(@Nullable Map<JobTask, Long> schemaChanges, long endMs) {
         boolean isOutdated(Map<JobTask, Long> changes, long nowMs) {
-            return nowMs - endMs >= (schemaChanges.equals(changes) ? INTERVAL_MS_MAX : INTERVAL_MS_MIN);
+            return nowMs - endMs >= (changes.equals(schemaChanges) ? INTERVAL_MS_MAX : INTERVAL_MS_MIN);
         }
     }
 
@@ -81,15 +83,24 @@ public final class PlanWatch implements AutoCloseable {
         looks.keySet().retainAll(connectors.keySet());
         Map<String, Map<JobTask, Long>> due = new HashMap<>();
         connectors.forEach((name, plan) -> {
-            Map<JobTask, Long> changes = JobConfig.isQuery(plan.config()) ? schemaChanges(name) : Map.of();
+            if (!JobConfig.isQuery(plan.config())) {
+                return;
+            }
+            Map<JobTask, Long> changes = schemaChanges(name);
             Look last = looks.get(name);
-            if (changes.isEmpty()) {
+            if (changes.isEmpty() && !hasBadRow(plan)) {
                 looks.remove(name);
             } else if (last == null || last.isOutdated(changes, worker.clock().millis())) {
                 due.put(name, changes);
             }
         });
         return due;
+    }
+
+    /** The first value of a new type may stop a job before any look. */
+    private boolean hasBadRow(ConnectorPlan job) {
+        Trouble trouble = worker.worker().statuses().trouble(job);
+        return trouble != null && trouble.problem().code() == Code.BAD_ROW;
     }
 
     private Map<JobTask, Long> schemaChanges(String job) {
@@ -110,7 +121,7 @@ public final class PlanWatch implements AutoCloseable {
                 looks.put(
                         job.connector(),
                         new Look(
-                                compare(job, tables) ? changes : Map.of(),
+                                compare(job, tables) ? changes : null,
                                 worker.clock().millis()));
             }
         }

@@ -98,7 +98,7 @@ public final class Replanning {
         } catch (SqlException e) {
             throw new PipelineException(
                     "the query of " + fit.job().connector() + " does not fit its present tables (" + e.getMessage()
-                            + "): restore them, or change the query and use apply --recompute",
+                            + "): restore them, or change the query and apply its file with --recompute",
                     e);
         } catch (IOException e) {
             throw new UncheckedIOException("The jars of " + fit.job() + " can't be closed", e);
