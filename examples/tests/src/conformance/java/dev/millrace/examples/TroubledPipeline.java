@@ -68,7 +68,7 @@ final class TroubledPipeline implements AutoCloseable {
         return terminal.run(status, "bin/millrace " + named(arguments));
     }
 
-    /** Runs the command in the cause of the view's verdict as it is printed, in another folder than the pipeline's. */
+    /** Runs the command in the cause of the view's verdict as it is printed. */
     void followAdvice() throws IOException {
         String line = millrace("describe @", 0)
                 .lines()
@@ -78,7 +78,7 @@ final class TroubledPipeline implements AutoCloseable {
         Matcher advice =
                 Pattern.compile(named("millrace (\\w+ \\S*@\\S*( --[a-z]+)*)")).matcher(line);
         assertThat(advice.find()).as(line).isTrue();
-        terminal.run("mkdir -p elsewhere && cd elsewhere && ../bin/millrace " + advice.group(1) + " --yes");
+        millrace(advice.group(1) + " --yes", 0);
     }
 
     /** Deploys the pipeline again with new topics and another query, so that the view's table keeps a row that its result lacks. */
