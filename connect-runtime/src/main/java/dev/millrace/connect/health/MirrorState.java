@@ -21,7 +21,7 @@ public final class MirrorState {
     private static final long SAMPLE_INTERVAL_MS_MAX = 10_000;
     private static final long MS_PER_TABLE = 50;
 
-    /** Each look copies the phases of all tables, so 2,000 of them get one in a second at most. */
+    /** Limits how often the phases of all tables are copied: once a second for 2,000 tables. */
     private static final int TABLES_PER_MS = 2;
 
     private @Nullable MirrorFigures last;

@@ -22,7 +22,7 @@ public final class Warnings {
     /** A class that warns of each record or retry leaves room for the others. */
     private static final int COUNT_PER_LOGGER_MAX = 8;
 
-    /** A lasting warning decides the verdict on its table. With so many, the worker stores one for all tables. */
+    /** The limit for warnings that decide verdicts. It exceeds the number from which {@code DueRepairs} marks all tables. */
     private static final int LASTING_COUNT_MAX = 100;
 
     private static final int LENGTH_MAX = 500;

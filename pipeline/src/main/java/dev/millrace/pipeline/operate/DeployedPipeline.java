@@ -128,7 +128,6 @@ public record DeployedPipeline(
         return selected.stream().filter(part -> part.type() == type).toList();
     }
 
-    /** Returns the pipeline's parts, and then the others. */
     public DeployedPart part(String connector) {
         return all().stream()
                 .filter(part -> part.connector().equals(connector))
@@ -136,6 +135,7 @@ public record DeployedPipeline(
                 .orElseThrow();
     }
 
+    /** Returns the pipeline's parts, and then the others. */
     public List<DeployedPart> all() {
         return Stream.concat(parts.stream(), others.stream()).toList();
     }

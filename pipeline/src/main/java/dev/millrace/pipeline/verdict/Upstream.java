@@ -81,7 +81,7 @@ final class Upstream {
                 last.name(), table, cause, showsState ? asOf : null, last.rows().get(table));
     }
 
-    /** Returns a table in the lineage that its mirror compares at another time than it reads a further one; null without such a table. */
+    /** Returns a compared table that is joined with another table of a mirror that follows a log; null if there is none. */
     private @Nullable String comparedInJoin() {
         return lineage.stream()
                 .filter(topic -> writersOf(topic).stream()

@@ -43,7 +43,7 @@ record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
                 topics.addAll(topicsWithAllRows());
             }
         }
-        if (!open.isEmpty() && (topics.isEmpty() || new SinkInput(context, connector).awaitWritten())) {
+        if (!open.isEmpty() && (topics.isEmpty() || new SinkProgress(context, connector).awaitWritten())) {
             List<Problem> due = topics.isEmpty() ? List.of() : DoubtCheck.run(context, connector, topics);
             Futures.get(
                     new DueRepairs(worker.writable()).update(connector, open::contains, due),

@@ -60,7 +60,7 @@ record Sweep(OperationContext context, String connector, Consumer<Problem> out) 
             if (sink.target().formerRows().isEmpty()) {
                 return Result.NO_ROWS;
             }
-            if (!new SinkInput(context, connector).awaitWritten()) {
+            if (!new SinkProgress(context, connector).awaitWritten()) {
                 return Result.TOO_EARLY;
             }
             sweep(sink, DeployedPipeline.of(worker, connector), input); // The wait may have added topics.

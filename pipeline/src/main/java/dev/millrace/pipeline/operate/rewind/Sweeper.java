@@ -118,7 +118,7 @@ public final class Sweeper implements AutoCloseable {
 
     /** A run that ends leaves its doubts to the user, who has seen their warnings and can add {@code --verify}. */
     private void sweep(Context context, String name) throws InterruptedException {
-        if (!new SinkInput(context, name).isRead()) {
+        if (!new SinkProgress(context, name).isRunning()) {
             return;
         }
         Doubts doubts = Doubts.of(worker, name);

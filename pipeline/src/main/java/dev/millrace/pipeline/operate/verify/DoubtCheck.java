@@ -36,7 +36,7 @@ public final class DoubtCheck {
                     .map(topic -> RepairMarks.differenceIn(topic, RepairMarks.repairOf(connector)))
                     .toList();
         } catch (Pulse.CancelledException e) {
-            throw e.interruption;
+            throw e.interruption();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.operate.OperationContext;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Shows the progress of a verification, and ends it from within the callbacks of plugins. */
@@ -11,11 +12,12 @@ final class Pulse {
     static final class CancelledException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        final InterruptedException interruption;
-
         CancelledException(InterruptedException cause) {
             super(cause);
-            this.interruption = cause;
+        }
+
+        InterruptedException interruption() {
+            return (InterruptedException) Objects.requireNonNull(getCause());
         }
     }
 

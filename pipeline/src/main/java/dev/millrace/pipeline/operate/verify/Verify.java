@@ -25,7 +25,7 @@ public final class Verify implements Operation {
                 return request.action() == OperationRequest.Action.REPAIR ? verdict.asPlan() : verdict.report();
             }
         } catch (Pulse.CancelledException e) {
-            throw e.interruption;
+            throw e.interruption();
         }
     }
 

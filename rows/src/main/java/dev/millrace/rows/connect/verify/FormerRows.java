@@ -24,7 +24,7 @@ public interface FormerRows {
     /** Exempts a row that the present topic has. */
     void keep(TargetRow row);
 
-    /** Returns whether a row is not exempted, or may not be. */
+    /** Returns whether the present topic lacks one of the rows; also true if that is unknown. */
     default boolean areAnyMissing() {
         return true;
     }

@@ -28,7 +28,7 @@ final class CascadeGuard {
     }
 
     /** Returns whether a delete would change other rows. */
-    boolean cascades(SinkRow delete) {
+    boolean reachesOtherRows(SinkRow delete) {
         TableName table = delete.target().table();
         return CascadingKeys.to(table, database, net.keysOf(table)).reachRowsFrom(delete);
     }
@@ -42,7 +42,7 @@ final class CascadeGuard {
         TableName table = delete.target().table();
         boolean hasWrites = net.keysOf(table).stream()
                 .anyMatch(key -> key.parent().equals(table) && (isWritten.test(table) || isWritten.test(key.child())));
-        if (hasWrites && cascades(delete)) {
+        if (hasWrites && reachesOtherRows(delete)) {
             throw badRecords.await(
                     Code.BAD_ROW.of(
                             "a delete in table {} would cascade to rows that the source may keep, since the sink does not upsert there by a key of"
@@ -66,7 +66,7 @@ final class CascadeGuard {
             if (!replacesByKey || row.deletesByValues()) {
                 requireNoCascade(row, written::contains);
             }
-            if (!hasWarned && cascades(row)) {
+            if (!hasWarned && reachesOtherRows(row)) {
                 hasWarned = true;
                 Code.UNVERIFIED.warn(
                         "A delete in table {} cascades before the rest of its transaction is known, and may take rows that the source keeps; {} finds them.",

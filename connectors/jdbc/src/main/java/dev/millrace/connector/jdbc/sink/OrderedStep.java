@@ -240,7 +240,7 @@ final class OrderedStep {
         if (isLastTry() && !withDuplicates.isEmpty()) {
             // Only a delete frees a value that a foreign key refers to. It must precede the new children of that value.
             for (SinkRow row : deletes) {
-                if (!parts.cascades().cascades(row)) {
+                if (!parts.cascades().reachesOtherRows(row)) {
                     needsAllRows |= attempt(bySpelling(List.of(row))) == null;
                 }
             }
@@ -251,7 +251,7 @@ final class OrderedStep {
     private boolean cascadesTooEarly(SinkRow row) {
         return before.hasRefusedUpserts
                 && isKeyedDelete(row)
-                && parts.cascades().cascades(row);
+                && parts.cascades().reachesOtherRows(row);
     }
 
     private void requireNoCascadeWithoutKey(SinkRow row) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Tells how far a sink has got with the present rows of its sources. */
-record SinkInput(OperationContext context, String connector) {
+record SinkProgress(OperationContext context, String connector) {
 
     /** Returns whether the sink has written all rows that its mirrors had. */
     boolean awaitWritten() throws InterruptedException {
@@ -34,7 +34,7 @@ record SinkInput(OperationContext context, String connector) {
     }
 
     /** Returns whether the sink runs without trouble. */
-    boolean isRead() {
+    boolean isRunning() {
         return works(connector);
     }
 
