@@ -108,7 +108,6 @@ final class SqlPlans {
                     || former == null
                     || inputs.recomputes()
                     || !JavaFunctions.versionIn(json).equals(JavaFunctions.versionIn(stored.json()))
-                    || pipeline.isChecks(name)
                     || stored.json().equals(json)) {
                 return json;
             }
@@ -159,10 +158,16 @@ final class SqlPlans {
     }
 
     /** Two texts count as one query if this release plans them alike, so comments and blanks may change. */
-    private static boolean standsFor(String text, QueryPlan former, QueryPlan plan, String job, JobCatalog catalog) {
+    private boolean standsFor(String text, QueryPlan former, QueryPlan plan, String job, JobCatalog catalog) {
         // The new plan may read more, as with a new column behind a star.
         if (!plan.reads(former.tables()) || !former.reads(catalog.described.values())) {
             return false;
+        }
+        if (pipeline.isChecks(job)) {
+            return text.equals(
+                    requireNonNull(requireNonNull(pipeline.jobs().get(job)).sql())
+                            .text()
+                            .strip());
         }
         try {
             List<Query> queries = QueryPlanners.get().plan(text, job, catalog);

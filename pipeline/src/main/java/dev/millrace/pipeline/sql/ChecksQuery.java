@@ -79,33 +79,42 @@ public final class ChecksQuery {
                 topic,
                 1,
                 new Node.Union(checks.stream()
-                        .flatMap(check -> Stream.of(count(check), examples(check)))
+                        .flatMap(check -> summaries(check.name(), textsOf(check)))
                         .toList()));
     }
 
-    private static Node count(Query check) {
-        var failures = new Column("failures", SqlType.of(ValueType.INT64));
-        var count = new Aggregate(
-                check.root(),
-                List.of(),
-                List.of(new Aggregate.Call(Aggregate.Kind.COUNT, null, false, null, failures, null)));
-        return new Node.Project(
-                count, List.of(text(check.name()), new Expression.Reference(0, failures.type()), text(null)), COLUMNS);
+    /** Returns the rows of a check as texts. A row on which the check can't be computed is one of them, with its error. */
+    private static Node textsOf(Query check) {
+        var guarded = new GuardedQuery(check.root());
+        List<Node> texts = new ArrayList<>(List.of(textOfEach(guarded.root(), List.of())));
+        guarded.failures().forEach(failed -> texts.add(textOfEach(failed.rows(), List.of(text(": "), failed.error()))));
+        return texts.size() == 1 ? texts.get(0) : new Node.Union(texts);
     }
 
-    private static Node examples(Query check) {
-        Expression noCount = new Expression.Literal(null, SqlType.of(ValueType.INT64));
-        var all = new Node.Project(
-                check.root(),
-                List.of(text(check.name()), noCount, rowText(check.root().columns())),
-                COLUMNS);
-        var byText = new Rank.Order(COLUMNS.indexOf("example"), false, false);
-        return new Rank(all, List.of(), List.of(byText), Rank.Kind.ROW_NUMBER, 1, EXAMPLES_MAX, null);
+    private static Node textOfEach(Node rows, List<Expression> ending) {
+        List<Expression> pieces = Stream.concat(Stream.of(rowText(rows.columns())), ending.stream())
+                .toList();
+        return new Node.Project(rows, List.of(Functions.call("concat", pieces)), List.of("example"));
+    }
+
+    /** Returns the number of a check's rows, and their first texts. */
+    private static Stream<Node> summaries(String check, Node texts) {
+        var failures = new Column("failures", SqlType.of(ValueType.INT64));
+        var count = new Aggregate(
+                texts, List.of(), List.of(new Aggregate.Call(Aggregate.Kind.COUNT, null, false, null, failures, null)));
+        var byText = new Rank.Order(0, false, false);
+        var first = new Rank(texts, List.of(), List.of(byText), Rank.Kind.ROW_NUMBER, 1, EXAMPLES_MAX, null);
+        Expression noCount = new Expression.Literal(null, failures.type());
+        Expression example = new Expression.Reference(0, SqlType.of(ValueType.STRING));
+        return Stream.of(
+                new Node.Project(
+                        count, List.of(text(check), new Expression.Reference(0, failures.type()), text(null)), COLUMNS),
+                new Node.Project(first, List.of(text(check), noCount, example), COLUMNS));
     }
 
     /** Returns the expression of a text such as {@code id=7, count=-1}. */
     private static Expression rowText(List<Column> columns) {
-        List<Expression> pieces = new ArrayList<>();
+        List<Expression> pieces = new ArrayList<>(List.of(text("")));
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
             Expression value = Functions.cast(new Expression.Reference(i, column.type()), SqlType.of(ValueType.STRING));

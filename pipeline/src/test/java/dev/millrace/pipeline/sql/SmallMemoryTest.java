@@ -4,17 +4,11 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.sql.expression.Functions;
-import dev.millrace.sql.plan.Catalog;
-import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
-import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.planner.CalcitePlanner;
-import dev.millrace.sql.topic.RowFormat;
 import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.disk.MemoryBudget;
-import dev.millrace.streams.plan.Rows;
 import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.state.table.MemoryStorage;
@@ -22,19 +16,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 /** Many views and many jobs share a small budget. The only store comes after its orders, so one record changes all rows of all views. */
-class SmallMemoryTest implements Catalog, RowFormat {
+class SmallMemoryTest {
 
     private static final int ORDERS = 1_000;
     private static final long ROW_BYTES = 3 << 20;
@@ -47,9 +34,7 @@ class SmallMemoryTest implements Catalog, RowFormat {
             "SELECT * FROM (SELECT customer, o.id, row_number() OVER (PARTITION BY customer ORDER BY cents + fee + %d DESC) AS place"
                     + " FROM orders o JOIN stores s ON s.id = o.store) ranked WHERE place = 1");
 
-    private static final Serde<Object[]> ROWS = Serdes.serdeFrom(
-            (topic, row) -> row == null ? null : StoredRows.toBytes(row),
-            (topic, bytes) -> bytes == null ? null : StoredRows.read(bytes, 0));
+    private static final OrdersAndStores TABLES = new OrdersAndStores();
 
     private final Map<Job, Long> usedBytes = new HashMap<>();
     private long peakBytes;
@@ -133,7 +118,7 @@ class SmallMemoryTest implements Catalog, RowFormat {
     }
 
     private QueryPlan plan(String views) {
-        return QueryPlans.of(new CalcitePlanner().plan(views, "result", this), name -> name, null, 1);
+        return QueryPlans.of(new CalcitePlanner().plan(views, "result", TABLES), name -> name, null, 1);
     }
 
     private final class Job {
@@ -145,8 +130,10 @@ class SmallMemoryTest implements Catalog, RowFormat {
         Job(QueryPlan plan, MemoryBudget budget) {
             MemoryBudget.Share share = budget.open(0);
             tasks = new QueryTasks(
-                    QueryTopology.of(plan, SmallMemoryTest.this).plan(),
-                    names().stream().map(table -> new TopicPartition(table, 0)).collect(toSet()),
+                    QueryTopology.of(plan, TABLES).plan(),
+                    TABLES.names().stream()
+                            .map(table -> new TopicPartition(table, 0))
+                            .collect(toSet()),
                     FailureResponse.FAIL,
                     MemoryStorage::new,
                     used -> {
@@ -170,59 +157,7 @@ class SmallMemoryTest implements Catalog, RowFormat {
         }
 
         void put(String table, Object... row) {
-            byte[] key = StoredRows.toBytes(new Object[] {row[0]});
-            var record = new ConsumerRecord<>(
-                    table,
-                    0,
-                    0,
-                    1,
-                    TimestampType.CREATE_TIME,
-                    0,
-                    0,
-                    key,
-                    StoredRows.toBytes(row),
-                    new RecordHeaders(),
-                    Optional.empty());
-            tasks.process(new TopicPartition(table, 0), List.of(record));
+            OrdersAndStores.put(tasks, table, row);
         }
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of("orders", "stores");
-    }
-
-    @Override
-    public Table table(String name) {
-        List<Column> columns = (name.equals("orders")
-                        ? Stream.of("id", "store", "customer", "cents")
-                        : Stream.of("id", "fee"))
-                .map(column -> new Column(column, Functions.type("bigint")))
-                .toList();
-        return names().contains(name) ? new Table(name, name, columns, List.of("id"), true) : null;
-    }
-
-    @Override
-    public Serde<Object[]> inputKeys(Table table) {
-        return ROWS;
-    }
-
-    /** A plan reads only the columns that it needs. */
-    @Override
-    public Serde<Object[]> inputRows(Table table) {
-        int[] needed = table.columns().stream()
-                .mapToInt(table(table.name()).columns()::indexOf)
-                .toArray();
-        return Serdes.serdeFrom(ROWS.serializer(), (topic, bytes) -> Rows.select(StoredRows.read(bytes, 0), needed));
-    }
-
-    @Override
-    public Serde<Object[]> resultKeys(Table result) {
-        return ROWS;
-    }
-
-    @Override
-    public Serde<Object[]> resultRows(Table result) {
-        return ROWS;
     }
 }

@@ -20,7 +20,8 @@ final class LogicFunctions {
 
     static final String NAMES = """
             and, or, not, =, <>, <, <=, >, >=, is null, is not null, is true, is not true, is false, is not false,
-            is distinct from, is not distinct from, in, case, coalesce, nullif, greatest, least, cast, single_value, sort_key""";
+            is distinct from, is not distinct from, in, case, coalesce, nullif, greatest, least, cast, single_value, sort_key,
+            error of""";
 
     private LogicFunctions() {}
 
@@ -48,6 +49,7 @@ final class LogicFunctions {
             case "cast" -> is.form("any: any", call -> call.one(Casting.of(call.type(0), call.resultType())));
             case "single_value" -> is.form("bigint, T: T", call -> call.many(0, LogicFunctions::singleValue));
             case "sort_key" -> is.form("any, bool, bool: text", call -> call.many(0, a -> sortKey(a, call.type(0))));
+            case "error of" -> is.form("any...: text", call -> firstError(call.operands()));
             default -> throw new AssertionError(name);
         }
     }
@@ -137,6 +139,20 @@ final class LogicFunctions {
                 value = operands[at].evaluate(row);
             }
             return value;
+        };
+    }
+
+    /** Its value is the message of the first operand that fails, or null. */
+    private static Evaluator firstError(Evaluator[] operands) {
+        return row -> {
+            try {
+                for (Evaluator operand : operands) {
+                    operand.evaluate(row);
+                }
+                return null;
+            } catch (UnfitValueException e) {
+                return e.getMessage();
+            }
         };
     }
 
