@@ -56,6 +56,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         private CompletableFuture<?> write = CompletableFuture.allOf();
         private long writtenAtMs;
         private volatile List<Problem> repairs = List.of();
+        private List<Problem> storedRepairs = List.of();
 
         private Published(ActivityTracker tracker) {
             this.tracker = tracker;
@@ -154,6 +155,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         Activity activity = last.tracker.of(run, () -> tasksOf(id.connector()), nowMs);
         storage.activities().onOwn(id, activity);
         keepRepairs(id, activity, last);
+        withdrawEndedRepairs(id, run, last);
         // During an outage of the brokers, only changes of state are queued.
         boolean settled = last.write.isDone() && nowMs - last.writtenAtMs >= INTERVAL_MS;
         boolean newStatus = !status.equals(last.status)
@@ -204,6 +206,13 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
                         return null;
                     });
         }
+    }
+
+    /** A warning ends when a verification has ended its stored problem. The task can then raise it again for a further harm. */
+    private void withdrawEndedRepairs(WorkId id, Supervisor run, Published last) {
+        List<Problem> stored = DueRepairs.of(storage.activities(), id.connector());
+        last.storedRepairs.stream().filter(problem -> !stored.contains(problem)).forEach(run.thread()::onWithdrawn);
+        last.storedRepairs = stored;
     }
 
     /** A failure stays visible until the next run. */
