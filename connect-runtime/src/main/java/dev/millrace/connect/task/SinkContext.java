@@ -188,6 +188,11 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     }
 
     @Override
+    public Set<String> steppedTopics() {
+        return whole.steppedTopics();
+    }
+
+    @Override
     public boolean awaitCorrection(SinkRecord refused) {
         return whole.awaitCorrection(
                 new TopicPartition(refused.originalTopic(), refused.originalKafkaPartition()),

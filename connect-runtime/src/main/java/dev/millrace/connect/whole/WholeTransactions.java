@@ -143,6 +143,10 @@ public final class WholeTransactions {
     /** Moves the lanes whose topics have got or lost their positions, and returns the topics that have some. */
     Set<String> sortLanes(Predicate<String> isStepped) {
         holding |= stepped.exchange(lanes, isStepped);
+        return steppedTopics();
+    }
+
+    public Set<String> steppedTopics() {
         return stepped.partitions().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 

@@ -175,6 +175,18 @@ class TroublesIT {
                     TroubledPipeline::followAdvice,
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "was dropped", true)),
             new Trouble(
+                    "twice",
+                    NONE,
+                    "",
+                    p -> {
+                        p.awaitCounted().inTarget("DELETE FROM @_sales WHERE country = 'NO'");
+                        await().until(() -> p.millrace("describe @", 0).contains("has found differences"));
+                        p.inTarget("INSERT INTO @_sales VALUES ('NO', 20)").millrace("verify @", 0);
+                        p.awaitCounted().inTarget("DELETE FROM @_sales WHERE country = 'NO'");
+                    },
+                    TroubledPipeline::followAdvice,
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "has found differences", true)),
+            new Trouble(
                     "halted",
                     NONE,
                     "stale: 20s",
@@ -241,6 +253,13 @@ class TroublesIT {
                             "MISSING_TABLE",
                             "finds no table for @_shop.notes",
                             false)),
+            new Trouble(
+                    "rounded",
+                    TARGET,
+                    "",
+                    p -> p.awaitCounted().inTarget("ALTER TABLE @_sales ALTER total TYPE bigint USING 15"),
+                    TroubledPipeline::followAdvice,
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "has found differences", true)),
             new Trouble(
                     "nosales",
                     TARGET,

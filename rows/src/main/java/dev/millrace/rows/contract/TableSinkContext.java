@@ -41,6 +41,11 @@ public interface TableSinkContext {
         return Map.of();
     }
 
+    /** Returns the task's topics that come from mirrors, directly or through jobs. Their tables must have all their rows. */
+    default Set<String> steppedTopics() {
+        return Set.of();
+    }
+
     /** Asks for steps, or else for batches that end at a {@link SourceEvent.Commit} of their mirrors. Returns a live view of the topics that have had such changes. */
     default Set<String> requestWholeTransactions() {
         return Set.of();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class PostgresSinkTest extends SinkSuite {
@@ -263,5 +264,19 @@ class PostgresSinkTest extends SinkSuite {
                         .mapTo(long.class)
                         .one()
                         .equals(0L)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TRUNCATE orders; INSERT INTO orders VALUES (0, 'axe', 9), (1, 'axe', 9), (2, 'axe', 9)",
+                "CREATE TABLE saved (LIKE orders INCLUDING ALL); INSERT INTO saved TABLE orders; DROP TABLE orders; ALTER TABLE saved RENAME TO orders",
+                "ALTER TABLE orders ALTER amount TYPE integer USING 0"
+            })
+    void doubts_a_table_whose_rows_were_replaced(String statements) {
+        assertThat(warningsAfterPause(statements.split("; ")))
+                .singleElement()
+                .asString()
+                .contains("was truncated, replaced or altered in the target");
     }
 }

@@ -8,7 +8,9 @@ import static org.apache.kafka.connect.data.Schema.OPTIONAL_STRING_SCHEMA;
 import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -91,6 +94,77 @@ abstract class SinkSuite {
                 .singleElement()
                 .asString()
                 .endsWith("orders 1700000001");
+    }
+
+    /** Starts a task whose worker watches its tables, and has it write some orders and look at their table. */
+    JdbcSinkTask watch(long... ids) {
+        tolerant.figures.setFreshness(Map.of());
+        JdbcSinkTask task = sink.start(
+                tolerant,
+                "exactly.once",
+                "true",
+                "table.description",
+                "true",
+                "insert.mode",
+                "upsert",
+                "pk.mode",
+                "record_value",
+                "pk.fields",
+                "id");
+        task.put(LongStream.of(ids).mapToObj(SinkSuite::order).toList());
+        task.flush(Map.of());
+        return task;
+    }
+
+    /** Returns the warnings of a sink that starts after a statement in its target. */
+    List<String> warningsAfterPause(String... statements) {
+        tolerant.stepped = Set.of("orders");
+        watch(0, 1, 2).stop();
+        List.of(statements).forEach(sink.database::execute);
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            watch(3).stop();
+            watch(4).stop();
+            return warnings.lines();
+        }
+    }
+
+    @Test
+    void doubts_a_table_once_whose_column_was_replaced_while_it_was_stopped() {
+        assertThat(warningsAfterPause(
+                        "ALTER TABLE orders DROP COLUMN item", "ALTER TABLE orders ADD COLUMN item CHAR(3)"))
+                .singleElement()
+                .asString()
+                .contains("was truncated, replaced or altered in the target");
+    }
+
+    @Test
+    void does_not_doubt_a_table_for_a_further_column_or_index() {
+        assertThat(warningsAfterPause("ALTER TABLE orders ADD COLUMN own INT", "CREATE INDEX by_own ON orders (own)"))
+                .isEmpty();
+    }
+
+    private List<String> warningsAfterDelete() {
+        JdbcSinkTask task = watch(0, 1, 2, 3);
+        sink.database.execute("DELETE FROM orders WHERE id < 3");
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            task.put(List.of(order(4)));
+            await().until(() -> {
+                task.flush(Map.of());
+                return tolerant.figures.rows().get("orders") == 2;
+            });
+            return warnings.lines();
+        }
+    }
+
+    @Test
+    void doubts_a_mirrored_table_that_loses_more_rows_than_it_gets_records() {
+        tolerant.stepped = Set.of("orders");
+        assertThat(warningsAfterDelete()).singleElement().asString().contains("has lost rows in the target");
+    }
+
+    @Test
+    void lets_users_delete_the_old_rows_of_other_tables() {
+        assertThat(warningsAfterDelete()).isEmpty();
     }
 
     private void writeFreshness(String name, Set<String> existing) {

@@ -27,6 +27,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     final List<SinkRecord> setAside = new ArrayList<>();
     final List<String> reasons = new ArrayList<>();
     Set<String> mirrored = Set.of();
+    Set<String> stepped = Set.of();
     SinkStep step;
     final TargetFigures figures = new TargetFigures();
     Set<String> replaced = Set.of();
@@ -81,6 +82,11 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     @Override
     public Set<String> requestWholeTransactions() {
         return mirrored;
+    }
+
+    @Override
+    public Set<String> steppedTopics() {
+        return stepped;
     }
 
     @Override

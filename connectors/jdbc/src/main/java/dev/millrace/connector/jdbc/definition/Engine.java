@@ -18,6 +18,7 @@ import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Times;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -206,6 +207,22 @@ public abstract class Engine {
     /** Returns text that changes when a table is dropped and created again; empty if the catalog has none. */
     public String tableId(Handle handle, TableName table) {
         return "";
+    }
+
+    /** Returns facts about a table that no change of rows affects. If one ceases to hold, a statement may have changed or hidden rows. */
+    public List<String> tableFacts(Handle handle, TableName table) {
+        return handle.select("SELECT * FROM " + dialect.quote(table) + " WHERE 1 = 0")
+                .scanResultSet((result, context) -> {
+                    try (context) {
+                        ResultSetMetaData columns = result.get().getMetaData();
+                        List<String> facts = new ArrayList<>();
+                        for (int i = 1; i <= columns.getColumnCount(); i++) {
+                            facts.add(columns.getColumnName(i) + " " + columns.getColumnTypeName(i) + " "
+                                    + columns.getPrecision(i) + " " + columns.getScale(i));
+                        }
+                        return facts;
+                    }
+                });
     }
 
     /** Returns the right that the user lacks to create a table, as GRANT names it; nothing if the catalog does not tell. */

@@ -309,6 +309,19 @@ abstract class PostgresCatalog extends Engine {
         return value(handle, "SELECT to_regclass(?)::oid", dialect.quote(table));
     }
 
+    /** The file of each partition, which TRUNCATE and a restore replace; the type of each column; and the policies that limit this user. */
+    @Override
+    public List<String> tableFacts(Handle handle, TableName table) {
+        return handle.select("""
+                        WITH t (id) AS (SELECT to_regclass(?))
+                        SELECT 'file ' || relfilenode FROM t, pg_class WHERE oid = id
+                        UNION ALL SELECT 'file ' || pg_relation_filenode(relid) FROM t, pg_partition_tree(id) WHERE isleaf
+                        UNION ALL SELECT concat_ws(' ', 'column', attnum, atttypid, atttypmod) FROM t, pg_attribute
+                          WHERE attrelid = id AND attnum > 0 AND NOT attisdropped
+                        UNION ALL SELECT 'policies ' || CASE WHEN row_security_active(id)
+                          THEN ARRAY(SELECT oid || ' ' || xmin FROM pg_policy WHERE polrelid = id ORDER BY oid)::text ELSE 'off' END FROM t""", dialect.quote(table)).mapTo(String.class).list();
+    }
+
     @Override
     public Optional<String> lackedRightToCreate(Handle handle, TableName table) {
         return handle.select("""

@@ -1,11 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.rows.contract.problem.Code;
-import dev.millrace.rows.contract.problem.Term;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;
@@ -15,7 +11,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
-/** Counts the rows of tables in a small share of the task's time, and notices a table that someone else has emptied or dropped. Task's thread only. */
+/** Counts the rows of tables in a small share of the task's time, and has each count checked for the changes of others. Task's thread only. */
 final class RowCounts {
     /** Beyond this, a server's own estimate stands in. */
     private static final long EXACT_MAX = 100_000;
@@ -34,17 +30,25 @@ final class RowCounts {
      * @param version the sum of its topics' offsets at that time
      * @param rows negative if unknown
      */
-    private record Count(long version, long rows, long atMs) {
+    record Count(long version, long rows, long atMs) {
         static final Count NONE = new Count(-1, -1, Long.MIN_VALUE);
+
+        /** Returns whether more rows have gone since this count than records have come. An estimate may be twice too high. */
+        boolean hasLostRowsBy(Count later) {
+            long surely = rows > EXACT_MAX ? rows / 2 : rows;
+            return later.rows >= 0 && later.version >= version && surely - later.rows > later.version - version;
+        }
     }
 
     private final Database database;
     private final SinkOffsets offsets;
     private final LongSupplier clockMs;
+    private final ForeignChanges changes;
     private final Map<TableName, Count> counts = new HashMap<>();
     private long dueMs = Long.MIN_VALUE;
 
-    RowCounts(Database database, SinkOffsets offsets, LongSupplier clockMs) {
+    RowCounts(Database database, SinkOffsets offsets, LongSupplier clockMs, ForeignChanges changes) {
+        this.changes = changes;
         this.database = database;
         this.offsets = offsets;
         this.clockMs = clockMs;
@@ -80,9 +84,8 @@ final class RowCounts {
             }
             long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
             // Another task may have deleted the rows during the count.
-            if (before.rows > 0 && rows <= 0 && versions().applyAsLong(topics) == before.version) {
-                reportLoss(table, topics, rows == 0);
-            }
+            long versionAfter = rows < before.rows ? versions().applyAsLong(topics) : version;
+            changes.check(table, topics, before, new Count(versionAfter, rows, clockMs.getAsLong()));
             counts.put(table, new Count(version, rows, clockMs.getAsLong()));
             if (clockMs.getAsLong() >= untilMs) {
                 return;
@@ -96,18 +99,6 @@ final class RowCounts {
         return topics -> topics.stream()
                 .mapToLong(topic -> written.getOrDefault(topic, 0L))
                 .sum();
-    }
-
-    /** A table without a key may be a queue that its reader empties. */
-    private void reportLoss(TableName name, Set<String> topics, boolean isEmpty) {
-        Catalog.Table table = database.catalog().find(name);
-        if (table == null || (isEmpty && new KeyIndexes(database).hasKey(table))) {
-            topics.forEach(topic -> Code.NEEDS_REPAIR.warn(
-                    "Table {} was {} in the target; {} --repair writes its rows again.",
-                    Term.table(topic).as(name.toString()),
-                    table == null ? "dropped" : "emptied",
-                    Term.VERIFY));
-        }
     }
 
     private Count last(TableName table) {

@@ -113,15 +113,22 @@ public final class Sink implements TableWriter {
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config);
         this.steps = new StepWriter(writer.parts(), config, host);
+        var changes = new ForeignChanges(database, described, this::hasAllRows, writer::forget);
         this.reports = stored == null
                 ? null
                 : new TableReports(
-                        database, config, stored, TableSinkContext.of(context).figures(), clockMs);
+                        database, config, stored, TableSinkContext.of(context).figures(), changes, clockMs);
         this.checkedMs = clockMs.getAsLong();
         if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) { // No statement takes a part of a block.
 
             TableSinkContext.of(context).preferBatches();
         }
+    }
+
+    /** Users may delete the old versions in a history. */
+    private boolean hasAllRows(String topic) {
+        return !config.keepsHistory()
+                && TableSinkContext.of(context).steppedTopics().contains(topic);
     }
 
     static DescribedTables describedTables(JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {

@@ -32,11 +32,12 @@ final class TableReports {
             JdbcSinkConfig config,
             SinkOffsets offsets,
             TargetFigures figures,
+            ForeignChanges changes,
             LongSupplier clockMs) {
         this.database = database;
         this.figures = figures;
         this.clockMs = clockMs;
-        this.counts = new RowCounts(database, offsets, clockMs);
+        this.counts = new RowCounts(database, offsets, clockMs, changes);
         this.freshness = config.writesFreshness() ? new FreshnessTable(database, config, offsets) : null;
     }
 

@@ -186,6 +186,10 @@ public final class DescribedTables {
                 : Optional.empty();
     }
 
+    public TableStamps stamps() {
+        return new TableStamps(statements.database(), notes);
+    }
+
     public EmptiedTables emptied() {
         return new EmptiedTables(statements, notes, rules.setting());
     }
@@ -257,7 +261,8 @@ public final class DescribedTables {
                     false,
                     other == null ? null : other.made(),
                     other == null || other.pending() == null ? none : other.pending(),
-                    other == null ? null : other.added());
+                    other == null ? null : other.added(),
+                    List.of());
             notes.put(note);
         }
         completion.onWritten(note, from.sequences());
@@ -353,7 +358,8 @@ public final class DescribedTables {
         var made = new TableNote.Made(
                 id, columns, creation == null ? List.of() : creation.createdTypes(), notes.storeId());
         TableNote.Pending pending = creation == null ? TableNote.Pending.NONE : creation.pending(from.sequences());
-        notes.put(new TableNote(from.origin(rules.setting()), table.parts(), false, false, made, pending, null));
+        notes.put(new TableNote(
+                from.origin(rules.setting()), table.parts(), false, false, made, pending, null, List.of()));
     }
 
     /** If that is refused, the creation of the types warns. */

@@ -74,7 +74,7 @@ public final class EmptiedTables {
         boolean isKnown = note.made() != null && (!note.made().id().isEmpty() || hasOnly(note.made(), table));
         return isKnown
                 ? note.with(false, note.pending())
-                : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null);
+                : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null, List.of());
     }
 
     /** Without an id, only its columns tell an emptied table from another that the user has made in its place. */

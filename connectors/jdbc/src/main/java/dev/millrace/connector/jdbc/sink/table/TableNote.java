@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param table the parts of its name
  * @param prepared whether the user has made it. A table that an earlier version has written is neither that nor made.
  * @param filled whether it had rows when the sink last looked
+ * @param stamp see {@link TableStamps}; empty until the sink has looked at the table as it has left it
  */
 public record TableNote(
         Origin origin,
@@ -21,7 +22,8 @@ public record TableNote(
         boolean filled,
         @Nullable Made made,
         @Nullable Pending pending,
-        @Nullable Added added) {
+        @Nullable Added added,
+        List<Long> stamp) {
 
     /**
      * The records of the table.
@@ -92,19 +94,23 @@ public record TableNote(
     }
 
     TableNote with(Made other) {
-        return new TableNote(origin, table, prepared, filled, other, pending, added);
+        return new TableNote(origin, table, prepared, filled, other, pending, added, List.of());
     }
 
     TableNote with(boolean hasRows, @Nullable Pending left) {
-        return new TableNote(origin, table, prepared, hasRows, made, left, added);
+        return new TableNote(origin, table, prepared, hasRows, made, left, added, stamp);
     }
 
     TableNote with(Added others) {
-        return new TableNote(origin, table, prepared, filled, made, pending, others);
+        return new TableNote(origin, table, prepared, filled, made, pending, others, stamp);
     }
 
     TableNote with(Origin other, TableName name) {
-        return new TableNote(other, name.parts(), prepared, filled, made, pending, added);
+        return new TableNote(other, name.parts(), prepared, filled, made, pending, added, List.of());
+    }
+
+    TableNote withStamp(List<Long> other) {
+        return new TableNote(origin, table, prepared, filled, made, pending, added, other);
     }
 
     /** Returns whether the table is named after its source, whose name has another letter case now. */

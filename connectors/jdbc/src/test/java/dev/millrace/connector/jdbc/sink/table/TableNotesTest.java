@@ -22,7 +22,8 @@ class TableNotesTest {
             true,
             null,
             null,
-            null);
+            null,
+            List.of());
     private static final TableNote EMPTIED = FILLED.with(false, null);
 
     private final JdbcSinkConfig config = new JdbcSinkConfig(
