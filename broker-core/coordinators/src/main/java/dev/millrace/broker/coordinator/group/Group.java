@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group;
 import dev.millrace.broker.statemachine.TimerChange;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +39,14 @@ public interface Group {
         return true;
     }
 
-    /** Returns whether members are subscribed to the topic, so that its offsets must stay. */
-    boolean isSubscribedTo(String topic);
+    /** Returns a test for the topics that members are subscribed to, so that their offsets must stay. Making it reads all subscriptions. */
+    Predicate<String> subscription();
 
     /** Returns whether the group knows the subscriptions of its members. */
     boolean hasKnownSubscriptions();
 
     /** Returns the time from which the retention of an offset counts; empty while the offset is in use (KIP-211). */
-    OptionalLong unusedSinceMs(String topic, CommittedOffset offset);
+    OptionalLong unusedSinceMs(boolean isSubscribed, CommittedOffset offset);
 
     /**
      * Returns {@link Errors#NONE} if the client may commit offsets of the group.

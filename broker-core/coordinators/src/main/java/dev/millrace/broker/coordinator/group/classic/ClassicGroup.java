@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePSet;
@@ -97,8 +98,8 @@ public final class ClassicGroup implements Group {
      * starts with the commit. Consumers can also unsubscribe from a topic while the group is stable.
      */
     @Override
-    public OptionalLong unusedSinceMs(String topic, CommittedOffset offset) {
-        boolean counts = isEmpty() || (isStable() && usesConsumerProtocol() && !isSubscribedTo(topic));
+    public OptionalLong unusedSinceMs(boolean isSubscribed, CommittedOffset offset) {
+        boolean counts = isEmpty() || (isStable() && usesConsumerProtocol() && !isSubscribed);
         if (!counts) {
             return OptionalLong.empty();
         }
@@ -309,14 +310,14 @@ public final class ClassicGroup implements Group {
         return memberTable.electLeader(leaderId);
     }
 
-    /** {@inheritDoc} If a consumer's subscription cannot be read, the answer is yes. */
+    /** {@inheritDoc} If a consumer's subscription cannot be read, all topics count. */
     @Override
-    public boolean isSubscribedTo(String topic) {
+    public Predicate<String> subscription() {
         if (!usesConsumerProtocol() || memberTable.isEmpty()) {
-            return false;
+            return topic -> false;
         }
         Set<String> topics = subscribedTopics();
-        return topics == null || topics.contains(topic);
+        return topic -> topics == null || topics.contains(topic);
     }
 
     /** Returns null if unknown: the group does not use the consumer protocol, or a subscription cannot be read. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -120,14 +121,13 @@ final class ConsumerGroup implements ClassicMemberHost {
     }
 
     @Override
-    public boolean isSubscribedTo(String topic) {
-        return members.values().stream()
-                .anyMatch(member -> subscribedTopics(member).contains(topic));
+    public Predicate<String> subscription() {
+        return subscribedTopics()::contains;
     }
 
     @Override
-    public OptionalLong unusedSinceMs(String topic, CommittedOffset offset) {
-        return isSubscribedTo(topic) ? OptionalLong.empty() : OptionalLong.of(offset.committedAtMs());
+    public OptionalLong unusedSinceMs(boolean isSubscribed, CommittedOffset offset) {
+        return isSubscribed ? OptionalLong.empty() : OptionalLong.of(offset.committedAtMs());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.millrace.broker.coordinator.group.Group;
 import dev.millrace.broker.coordinator.group.GroupEvent;
 import dev.millrace.broker.coordinator.group.Groups;
 import dev.millrace.broker.statemachine.Decision;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
@@ -26,8 +27,9 @@ record DeleteOffsetsRules(Groups groups) {
         }
         Decision.Builder<GroupEvent> decision = Decision.builder();
         OffsetDeleteResponseData answer = new OffsetDeleteResponseData();
+        Predicate<String> subscription = group.subscription();
         for (OffsetDeleteRequestTopic topic : request.topics()) {
-            boolean subscribed = group.isSubscribedTo(topic.name());
+            boolean subscribed = subscription.test(topic.name());
             OffsetDeleteResponseTopic topicAnswer = new OffsetDeleteResponseTopic().setName(topic.name());
             for (OffsetDeleteRequestPartition requested : topic.partitions()) {
                 TopicPartition partition = new TopicPartition(topic.name(), requested.partitionIndex());

@@ -7,7 +7,7 @@ import dev.millrace.broker.coordinator.group.GroupEvent;
 import dev.millrace.broker.coordinator.group.Groups;
 import dev.millrace.broker.statemachine.Decision;
 import java.util.OptionalLong;
-import org.apache.kafka.common.TopicPartition;
+import java.util.function.Predicate;
 
 /**
  * Decides {@link ExpireOffsets}: removes offsets that were not in use for {@code offsets.retention.minutes}, and groups
@@ -26,8 +26,10 @@ record ExpireOffsetsRules(Groups groups, GroupConfig config) {
 
     private void expire(Group group, long nowMs, Decision.Builder<GroupEvent> decision) {
         int[] kept = {0};
+        Predicate<String> subscription = group.subscription();
         groups.offsets().forEach(group.id(), (partition, offset) -> {
-            if (isExpired(group, partition, offset, nowMs) && !groups.offsets().isPending(group.id(), partition)) {
+            if (isExpired(group, subscription.test(partition.topic()), offset, nowMs)
+                    && !groups.offsets().isPending(group.id(), partition)) {
                 decision.event(new OffsetRemoved(group.id(), partition));
             } else {
                 kept[0]++;
@@ -38,8 +40,8 @@ record ExpireOffsetsRules(Groups groups, GroupConfig config) {
         }
     }
 
-    private boolean isExpired(Group group, TopicPartition partition, CommittedOffset offset, long nowMs) {
-        OptionalLong unusedSinceMs = group.unusedSinceMs(partition.topic(), offset);
+    private boolean isExpired(Group group, boolean isSubscribed, CommittedOffset offset, long nowMs) {
+        OptionalLong unusedSinceMs = group.unusedSinceMs(isSubscribed, offset);
         if (unusedSinceMs.isEmpty()) {
             return false;
         }

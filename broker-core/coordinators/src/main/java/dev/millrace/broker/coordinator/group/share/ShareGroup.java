@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -155,8 +156,8 @@ final class ShareGroup implements Group {
     }
 
     @Override
-    public boolean isSubscribedTo(String topic) {
-        return subscribedTopics().contains(topic);
+    public Predicate<String> subscription() {
+        return subscribedTopics()::contains;
     }
 
     @Override
@@ -165,7 +166,7 @@ final class ShareGroup implements Group {
     }
 
     @Override
-    public OptionalLong unusedSinceMs(String topic, CommittedOffset offset) {
+    public OptionalLong unusedSinceMs(boolean isSubscribed, CommittedOffset offset) {
         return OptionalLong.empty();
     }
 

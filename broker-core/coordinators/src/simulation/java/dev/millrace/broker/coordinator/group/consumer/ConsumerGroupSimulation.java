@@ -189,7 +189,7 @@ final class ConsumerGroupSimulation {
         clients.forEach(client -> owned.addAll(client.owned()));
         Set<String> wanted = new TreeSet<>();
         for (ClusterTopics.Topic topic : topics.all()) {
-            for (int i = 0; i < topic.partitions() && group.isSubscribedTo(topic.name()); i++) {
+            for (int i = 0; i < topic.partitions() && group.subscription().test(topic.name()); i++) {
                 wanted.add(topic.id() + ":" + i);
             }
         }
