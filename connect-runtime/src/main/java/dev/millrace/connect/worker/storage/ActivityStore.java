@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.TopicConfig;
@@ -35,6 +36,10 @@ public final class ActivityStore implements StorageLog.Reader {
     private final @Nullable String topic;
     private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();
     private final Map<WorkId, Activity> own = new ConcurrentHashMap<>();
+    /** The last results of {@link #update} that have yet to be read back. */
+    private final Map<WorkId, Activity> unread = new ConcurrentHashMap<>();
+
+    private final Object updating = new Object();
     private final Map<String, List<Problem>> findings = new ConcurrentHashMap<>();
     private volatile Map<String, Map<String, Long>> freshness = Map.of();
     private volatile Set<String> connectors = Set.of();
@@ -101,6 +106,21 @@ public final class ActivityStore implements StorageLog.Reader {
                     topic, JSON.writeValueAsBytes(id), activity == null ? null : JSON.writeValueAsBytes(activity));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Changes an activity, and completes when that is read back. Each change on this worker starts from the result of the one before. */
+    CompletableFuture<?> update(StorageLog log, WorkId id, UnaryOperator<Activity> change) {
+        synchronized (updating) {
+            Activity before = unread.getOrDefault(id, of(id));
+            Activity after = change.apply(before);
+            if (after.equals(before)) {
+                return CompletableFuture.allOf();
+            }
+            unread.put(id, after);
+            return put(log, id, after.equals(Activity.NONE) ? null : after)
+                    .thenCompose(written -> topic == null ? CompletableFuture.allOf() : log.readToEnd(topic))
+                    .whenComplete((read, failure) -> unread.remove(id, after));
         }
     }
 

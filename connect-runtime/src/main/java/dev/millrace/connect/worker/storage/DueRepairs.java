@@ -31,22 +31,17 @@ public record DueRepairs(WorkerStorage storage) {
      * @param found must quote no record, since all roles see them
      */
     public CompletableFuture<?> update(String connector, Predicate<Problem> hasEnded, List<Problem> found) {
-        List<Problem> before = of(storage.activities(), connector);
-        List<Problem> after = Stream.concat(before.stream().filter(hasEnded.negate()), found.stream())
-                .distinct()
-                .toList();
-        if (after.size() > PROBLEMS_MAX) {
-            after = List.of(Code.NEEDS_REPAIR
-                    .of("Over {} tables may differ from their source; run {} --repair", PROBLEMS_MAX, Term.VERIFY)
-                    .verifying(connector));
-        }
-        return after.equals(before)
-                ? CompletableFuture.allOf()
-                : storage.activities()
-                        .put(
-                                storage.log(),
-                                new WorkId(connector, TARGET),
-                                after.isEmpty() ? null : Activity.ofProblems(after));
+        return storage.activities().update(storage.log(), new WorkId(connector, TARGET), before -> {
+            List<Problem> after = Stream.concat(before.problems().stream().filter(hasEnded.negate()), found.stream())
+                    .distinct()
+                    .toList();
+            if (after.size() > PROBLEMS_MAX) {
+                after = List.of(Code.NEEDS_REPAIR
+                        .of("Over {} tables may differ from their source; run {} --repair", PROBLEMS_MAX, Term.VERIFY)
+                        .verifying(connector));
+            }
+            return after.isEmpty() ? Activity.NONE : Activity.ofProblems(after);
+        });
     }
 
     public static boolean isAbout(Problem problem, Set<String> topics) {
