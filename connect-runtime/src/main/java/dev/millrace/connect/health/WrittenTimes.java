@@ -40,6 +40,12 @@ public final class WrittenTimes {
         return last;
     }
 
+    /** Forgets all times, and returns none. */
+    public Map<String, SourceTime> clear() {
+        last = Map.of();
+        return last;
+    }
+
     /** Returns the times for the connector, which shows its tasks' last ones while those have none. */
     public Map<String, SourceTime> ofConnector(Stream<Map<String, SourceTime>> ofTasks) {
         Map<String, SourceTime> present = earliest(ofTasks);

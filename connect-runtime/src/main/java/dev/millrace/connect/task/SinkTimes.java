@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SinkTimes {
     private static final long INTERVAL_MS = 500;
+    private static final long INTERVAL_MS_PER_PARTITION = 1;
 
     /** An offset that lies before each position. */
     private static final long NOTHING = -1;
@@ -37,10 +38,10 @@ final class SinkTimes {
         if (positions == null || !isAssigned || nowMs < nextMs || input.batch.size() > 0) {
             return;
         }
-        nextMs = nowMs + INTERVAL_MS;
         Map<TopicPartition, Long> written = new HashMap<>();
         input.offsets.partitions().forEach(partition -> written.put(partition, writtenUntil(partition)));
         counters.sourceTimes(positions.timesAt(written));
+        nextMs = nowMs + Math.max(INTERVAL_MS, written.size() * INTERVAL_MS_PER_PARTITION);
     }
 
     private long writtenUntil(TopicPartition partition) {

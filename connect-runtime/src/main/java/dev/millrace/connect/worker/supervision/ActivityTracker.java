@@ -91,8 +91,13 @@ final class ActivityTracker {
         }
     }
 
-    /** @param tasks returns the activities of a connector's present tasks */
-    Activity of(Supervisor run, Supplier<List<Activity>> tasks, long nowMs) {
+    /**
+     * Returns the present activity.
+     *
+     * @param tasks returns the activities of a connector's present tasks
+     * @param isSuspended whether an operation has stopped the part. It may void the rows that a sink has written, so their times end
+     */
+    Activity of(Supervisor run, Supplier<List<Activity>> tasks, boolean isSuspended, long nowMs) {
         if (watched != null && !watched.equals(run.thread()) && run.restarts() > 0 && !failures.isEmpty()) {
             long beforeMs = failures.getLast().at() - LAST_WORDS_MS;
             run.thread().inheritWarnings(watched, warning -> warnedAt.getOrDefault(warning, nowMs) < beforeMs);
@@ -162,7 +167,7 @@ final class ActivityTracker {
                                 job.phase(), job.missingTopics(), job.produced(), job.dropped(), job.standbys()),
                 figures,
                 rows,
-                sourceTimes);
+                isSuspended ? written.clear() : sourceTimes);
     }
 
     private List<Problem> findings(String connector) {

@@ -152,7 +152,8 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         RunState state = run.thread().state();
         var status = new StatusStore.Status(
                 state, workerId, trace(run.thread().failure()), run.thread().version());
-        Activity activity = last.tracker.of(run, () -> tasksOf(id.connector()), nowMs);
+        boolean isSuspended = storage.plan().image().suspended().containsKey(id.connector());
+        Activity activity = last.tracker.of(run, () -> tasksOf(id.connector()), isSuspended, nowMs);
         storage.activities().onOwn(id, activity);
         keepRepairs(id, activity, last);
         withdrawEndedRepairs(id, run, last);

@@ -10,9 +10,12 @@ import dev.millrace.pipeline.operate.verify.DoubtCheck;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A sink's stored problems with the code {@link Code#UNVERIFIED}. Evidence ends each of them, or replaces it by a due repair. One without a
@@ -27,6 +30,16 @@ record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
                 DueRepairs.of(worker.worker().storage().activities(), connector).stream()
                         .filter(problem -> problem.code() == Code.UNVERIFIED)
                         .toList());
+    }
+
+    /** Stores a doubt for the table of each topic, in place of some of the part's problems. */
+    static void raise(ConnectWorker worker, String connector, Predicate<Problem> hasEnded, Collection<String> topics) {
+        List<Problem> doubts = topics.stream()
+                .map(topic -> Code.UNVERIFIED.of("{} is written again, and may keep outdated rows", Term.table(topic)))
+                .toList();
+        Futures.get(
+                new DueRepairs(worker.writable()).update(connector, hasEnded, doubts),
+                "store the due repairs of " + connector);
     }
 
     /**

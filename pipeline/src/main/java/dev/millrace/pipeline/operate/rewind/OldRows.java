@@ -58,6 +58,9 @@ public final class OldRows implements AutoCloseable {
 
     private final Set<String> keyless = new TreeSet<>();
 
+    /** The topics whose old rows can't all be found or removed. */
+    private final Set<String> inDoubt = new TreeSet<>();
+
     /** By topic. */
     private final Map<String, SinkTarget.Archive> archives = new HashMap<>();
 
@@ -154,6 +157,9 @@ public final class OldRows implements AutoCloseable {
         Map<String, String> config = worker.config(name);
         Map<TopicPartition, Long> committed = worker.worker().cluster().committed(Clients.sinkGroup(name, config));
         for (String topic : topics) {
+            if (!target.ownsTables() && reader.hasLostRecords(topic)) {
+                inDoubt.add(topic);
+            }
             if (!target.hasRetiredAll(topic)) {
                 remove(topic, committed, progress);
             }
@@ -192,6 +198,11 @@ public final class OldRows implements AutoCloseable {
             }
             list.finish();
         }
+    }
+
+    /** Returns the removed topics whose tables may keep outdated rows. */
+    Set<String> inDoubt() {
+        return inDoubt;
     }
 
     /** Returns whether the target still shows the old rows of one of these topics. */
@@ -250,6 +261,8 @@ public final class OldRows implements AutoCloseable {
             if (row.effect() == TargetRow.Effect.ADDS) {
                 keyless.add(row.layout().table());
             }
+        } else if (row != null) {
+            inDoubt.add(record.originalTopic());
         }
     }
 

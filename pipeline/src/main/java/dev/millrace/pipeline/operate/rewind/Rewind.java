@@ -268,18 +268,19 @@ public final class Rewind {
                 .retire(extent.topics());
     }
 
-    /** The rows of these tables are all written again. */
+    /** All rows of these topics come again. A table that was wrong may still keep rows that no record accounts for, so it is verified. */
     private void forgetRepairs() {
         Set<String> topics = new TreeSet<>(extent.topics());
         extent.sources().forEach(source -> topics.addAll(source.resent()));
         for (String part : extent.connectors()) {
-            boolean isJob =
-                    extent.jobs().stream().anyMatch(job -> job.connector().equals(part));
-            Predicate<Problem> ends = due ->
-                    DueRepairs.isAbout(due, topics) || (isJob && !due.code().isLoss());
-            Futures.get(
-                    new DueRepairs(worker.writable()).update(part, ends, List.of()),
-                    "remove the due repairs of " + part);
+            ConnectorType type = extent.pipeline().part(part).type();
+            Predicate<Problem> ends = due -> DueRepairs.isAbout(due, topics)
+                    || (type == ConnectorType.JOB && !due.code().isLoss());
+            List<String> wrong = DueRepairs.of(worker.worker().storage().activities(), part).stream()
+                    .filter(due -> type == ConnectorType.SINK && ends.test(due))
+                    .map(due -> Objects.requireNonNull(due.subject()).name())
+                    .toList();
+            Doubts.raise(worker, part, ends, wrong);
         }
     }
 
@@ -336,6 +337,7 @@ public final class Rewind {
             if (rows != null) {
                 check(rows, sink, topics);
                 rows.remove(topics, context::progress);
+                Doubts.raise(worker, sink.connector(), problem -> false, rows.inDoubt());
             }
         }
         context.progress("removing offsets of " + sink.connector());
