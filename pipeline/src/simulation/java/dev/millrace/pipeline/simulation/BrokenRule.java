@@ -119,6 +119,19 @@ enum BrokenRule {
     KEEPS_OUTDATED_VIEW_GREEN(
             TRUE_VERDICTS, "pipeline.operate.replan.PlanWatch", "!found.isEmpty() && keepsPlan(job)", "job == null"),
     RECOMPUTES_WITH_OUTDATED_PLAN(HEALING, "pipeline.operate.rewind.Rewind", "plans.forEach(this::deploy);", ""),
+    KEEPS_FORMER_ROWS_GREEN(TRUE_VERDICTS, "connector.jdbc.sink.Restarts", "Code.UNVERIFIED.warn(", "Code.OTHER.warn("),
+    KEEPS_LOST_BEGINNING_GREEN(
+            TRUE_VERDICTS, "connect.task.SinkOffsetReset", "Code.LOST_BEGINNING.warn(", "Code.OTHER.warn("),
+    TRUSTS_RELOAD_AFTER_LOSS(
+            TRUE_VERDICTS,
+            "pipeline.operate.rewind.Doubts",
+            "update(connector, hasEnded, doubts)",
+            "update(connector, hasEnded, List.of())"),
+    DATES_REPLACED_ROWS(
+            TRUE_VERDICTS,
+            "connect.worker.supervision.ActivityTracker",
+            "isSuspended ? written.clear() : sourceTimes",
+            "sourceTimes"),
     CALLS_TORN_JOIN_CURRENT(TRUE_VERDICTS, "pipeline.verdict.Upstream", "cause = torn(cause, compared);", ""),
     IGNORES_MIRROR_WITHOUT_TABLES(
             TRUE_VERDICTS,

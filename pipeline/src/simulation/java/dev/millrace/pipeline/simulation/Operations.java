@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class Operations {
 
     private static final long PAUSE_MS_MAX = 45_000;
+    private static final long ABSENCE_MS_MAX = 20_000;
 
     private final World world;
     private final Timeline time;
@@ -93,6 +94,35 @@ final class Operations {
         setState(part, TargetState.RUNNING);
     }
 
+    /** Deletes the pipeline with its topics, and deploys it again. Its tables keep the rows that the source deletes meanwhile. */
+    void beginAgain() throws InterruptedException {
+        Scheduler.pause(time.random().nextLong(ABSENCE_MS_MAX));
+        world.events().tell("purge");
+        world.events().count("operation: purge and apply");
+        world.excuses().onHarm();
+        operator.operate(new OperationRequest(Action.PURGE, Layout.PIPELINE, List.of(), false));
+        Scheduler.pause(time.random().nextLong(ABSENCE_MS_MAX));
+        world.events().tell("apply");
+        operator.apply();
+        world.excuses().onHarmMet();
+    }
+
+    /** Lets the records of the orders expire while one of their readers is stopped, perhaps before its first read. */
+    void loseRecords() throws InterruptedException {
+        Scheduler.pause(time.oneIn(2) ? 0 : time.random().nextLong(ABSENCE_MS_MAX));
+        String reader = world.layout().jobs().isEmpty() || time.oneIn(2) ? Layout.SINK : View.FIRST_JOB;
+        String topic = Layout.SOURCE + "." + Workload.ORDERS;
+        setState(reader, TargetState.STOPPED);
+        Scheduler.await(() -> world.log().has(topic), Scheduler.FOREVER);
+        Scheduler.pause(time.random().nextLong(ABSENCE_MS_MAX));
+        world.events().tell("the records of " + topic + " expire");
+        world.events().count("fault: records expire");
+        world.excuses().onHarm();
+        world.log().expire(topic);
+        world.excuses().onHarmMet();
+        setState(reader, TargetState.RUNNING);
+    }
+
     private void setState(String part, TargetState state) throws InterruptedException {
         world.events().tell(part + " is set to " + state);
         operator.setState(part, state);
@@ -117,16 +147,14 @@ final class Operations {
 
     /** Runs the command that a verdict advises, if there is one. The manual allows {@code apply --recompute} too. */
     void followAdvice() throws SQLException, InterruptedException {
-        String part = operator.advisedRecompute().orElse(null);
-        if (part != null) {
+        OperationRequest advice = operator.advice().orElse(null);
+        if (advice != null) {
             // One way for the whole run, or a later apply would hide that the advice has failed.
-            boolean applies = world.run().seed() % 4 == 0;
-            world.events().tell(applies ? "apply --recompute" : "recompute " + part + ", as advised");
-            world.events().count("operator: mends an outdated view");
-            replan(
-                    applies
-                            ? operator::applyAndRecompute
-                            : () -> operator.operate(new OperationRequest(Action.RECOMPUTE, part, List.of(), false)));
+            boolean applies = advice.action() == Action.RECOMPUTE && world.run().seed() % 4 == 0;
+            world.events().tell(applies ? "apply --recompute" : advice.label() + ", as advised");
+            world.events()
+                    .count("operator: follows the advice to " + advice.action().word());
+            replan(applies ? operator::applyAndRecompute : () -> operator.operate(advice));
         }
     }
 

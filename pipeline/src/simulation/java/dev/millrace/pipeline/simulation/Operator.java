@@ -22,6 +22,7 @@ import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.sql.plan.Table;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +37,7 @@ final class Operator {
     private static final int ATTEMPTS_MAX = 40;
     private static final long RETRY_MS = 2_000;
     private static final long POLL_MS = 200;
-    private static final Pattern ADVICE = Pattern.compile("run millrace recompute (\\S+)");
+    private static final Pattern ADVICE = Pattern.compile("millrace (recompute|reload|verify) ([\\w-]+)( --repair)?");
 
     private final World world;
 
@@ -88,12 +89,18 @@ final class Operator {
         return report;
     }
 
-    /** Returns the part that a table's verdict advises to recompute, if a worker shows one. */
-    Optional<String> advisedRecompute() throws InterruptedException {
+    /** Returns the command that a table's verdict advises, if a worker shows one. */
+    Optional<OperationRequest> advice() throws InterruptedException {
         return repeat("get", Machine::verdictsOf).stream()
                 .flatMap(table -> Stream.ofNullable(table.cause()))
                 .flatMap(cause -> ADVICE.matcher(cause.text()).results())
-                .map(advice -> advice.group(1))
+                .map(advice -> new OperationRequest(
+                        advice.group(3) == null
+                                ? Action.valueOf(advice.group(1).toUpperCase(Locale.ROOT))
+                                : Action.REPAIR,
+                        advice.group(2),
+                        List.of(),
+                        false))
                 .findFirst();
     }
 

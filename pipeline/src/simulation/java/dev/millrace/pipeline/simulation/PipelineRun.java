@@ -30,6 +30,7 @@ public final class PipelineRun implements Function<Run, Outcome> {
 
     private static final int OPERATIONS_MAX = 2;
     private static final int RUNS_PER_LONG_DELAY = 12;
+    private static final int RUNS_PER_HARM = 8;
     private static final long GAP_MS_MAX = 8_000;
     private static final long TRANSACTION_GAP_MS_MAX = 2_500;
     private static final long LOOK_MS = 250;
@@ -102,8 +103,11 @@ public final class PipelineRun implements Function<Run, Outcome> {
         } while (busy.get() > 0 || !time.oneIn(3));
     }
 
-    /** Returns what happens beside the traffic. A long delay comes alone, since any further fault would hide whether the verdicts notice it. */
+    /** Returns what happens beside the traffic. A harm or a long delay comes alone, since any further fault would hide whether the verdicts notice it. */
     private static List<World.Work> drawTroubles(World world, Faults faults, Operations operations) {
+        if (world.time().oneIn(RUNS_PER_HARM)) {
+            return List.of(world.time().oneIn(2) ? operations::beginAgain : operations::loseRecords);
+        }
         if (world.time().oneIn(RUNS_PER_LONG_DELAY)) {
             World.Work delay = world.time().oneIn(3) ? operations::pauseUntilStale : faults::delayUntilStale;
             return List.of(() -> {

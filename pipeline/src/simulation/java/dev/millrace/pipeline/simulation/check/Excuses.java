@@ -15,10 +15,13 @@ public final class Excuses {
             Pattern.compile("(?i)readers (of the target )?may see|can't be replaced in one transaction");
 
     private static final String HELD_BACK = "stays behind the others";
+    private static final long PUBLISHING_MS = 2_000;
 
     private final Events events;
     private final Layout layout;
     private boolean isSplit;
+    private boolean isHarmed;
+    private long harmMetMs;
     private boolean hasHaltedJob;
     private boolean hasOutdatedPlan;
     private boolean isRecomputed;
@@ -45,6 +48,24 @@ public final class Excuses {
     /** After such a warning, the states count again only at the end of the run. */
     boolean isSplit() {
         return isSplit;
+    }
+
+    /** Notes that tables may lack lost records or keep rows of an earlier run. The manual allows that, but no green verdict. */
+    public void onHarm() {
+        isHarmed = true;
+    }
+
+    /** Notes that a part starts, which finds the harm. Its worker takes a moment to publish that. */
+    public void onHarmMet() {
+        harmMetMs = Scheduler.time().nowMs();
+    }
+
+    boolean mayHarmBeUnpublished() {
+        return Scheduler.time().nowMs() - harmMetMs < PUBLISHING_MS;
+    }
+
+    boolean isHarmed() {
+        return isHarmed;
     }
 
     /** Notes that a job has a plan for a former type or key. The manual allows wrong rows then, but no green verdict. */

@@ -104,7 +104,7 @@ public final class StateCheck {
     }
 
     boolean isChecked(String table) {
-        return !excuses.isSplit() && !excuses.mayBeWrong(table);
+        return !excuses.isSplit() && !excuses.isHarmed() && !excuses.mayBeWrong(table);
     }
 
     private void requireOneState(List<String> group) {

@@ -49,6 +49,8 @@ public final class VerdictCheck {
                 fail(worker + " calls " + table + " current, though it joins a compared table with a logged one");
             } else if (states.tables().contains(table) && states.isChecked(table)) {
                 checkTable(worker, table, verdict);
+            } else if (states.tables().contains(table) && excuses.isHarmed() && !excuses.mayHarmBeUnpublished()) {
+                checkCurrent(worker, table, verdict);
             }
         }
     }
@@ -60,11 +62,16 @@ public final class VerdictCheck {
                 && Scheduler.time().nowMs() - BEHIND_MS - 2 * TOLERANCE_MS > excuses.outdatedSinceMs();
     }
 
-    private void checkTable(String worker, String table, TableVerdict verdict) {
+    private void checkCurrent(String worker, String table, TableVerdict verdict) {
         long ageMs = Scheduler.time().nowMs() - states.trueUntilMs(table);
         if (verdict.verdict() == Verdict.CURRENT && ageMs > BEHIND_MS + TOLERANCE_MS && !excuses.isCompared(table)) {
             fail(worker + " calls " + table + " current, though it has been wrong for " + ageMs + " ms");
         }
+    }
+
+    private void checkTable(String worker, String table, TableVerdict verdict) {
+        checkCurrent(worker, table, verdict);
+        long ageMs = Scheduler.time().nowMs() - states.trueUntilMs(table);
         if (verdict.asOf() != null) {
             checkAsOf(worker, table, verdict.asOf());
         }

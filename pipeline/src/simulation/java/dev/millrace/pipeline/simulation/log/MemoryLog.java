@@ -6,6 +6,7 @@ import dev.millrace.simulation.Timeline;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -102,6 +103,16 @@ public final class MemoryLog {
 
     Group group(String id) {
         return groups.computeIfAbsent(id, first -> new Group(id, this));
+    }
+
+    /** Deletes all committed records of a topic, as a short retention would. */
+    public void expire(String topic) {
+        require(topic).partitions.forEach(each -> each.deleteBefore(each.endFor(IsolationLevel.READ_COMMITTED)));
+        version++;
+    }
+
+    public boolean has(String topic) {
+        return topics.containsKey(topic);
     }
 
     /** Compacts all topics that have this policy, as far as their {@code min.compaction.lag.ms} allows. */
