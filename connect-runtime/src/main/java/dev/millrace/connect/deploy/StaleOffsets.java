@@ -38,9 +38,8 @@ public final class StaleOffsets implements Predicate<Map<String, ? extends @Null
     public boolean test(Map<String, ? extends @Nullable Object> partition) {
         if (MirrorOffsets.isOwn(partition)) {
             // A comparison looks at its topics itself.
-            String name = String.valueOf(partition.get(Mirror.PARTITION));
-            return name.startsWith(Mirror.TABLE_PREFIX)
-                    && !established.contains(folded(name.substring(Mirror.TABLE_PREFIX.length())));
+            String topic = mirroredTopicOf(partition);
+            return topic != null && !established.contains(folded(topic));
         }
         if (established.isEmpty()) {
             return true;
@@ -50,6 +49,12 @@ public final class StaleOffsets implements Predicate<Map<String, ? extends @Null
                 .filter(origin ->
                         origin.topics().stream().map(StaleOffsets::folded).noneMatch(established::contains))
                 .isPresent();
+    }
+
+    /** Returns null unless the partition is that of one table of a mirror. */
+    public static @Nullable String mirroredTopicOf(Map<String, ? extends @Nullable Object> partition) {
+        String name = String.valueOf(partition.get(Mirror.PARTITION));
+        return name.startsWith(Mirror.TABLE_PREFIX) ? name.substring(Mirror.TABLE_PREFIX.length()) : null;
     }
 
     private static String folded(String topic) {

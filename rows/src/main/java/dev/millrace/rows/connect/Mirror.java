@@ -151,7 +151,7 @@ public final class Mirror {
 
     /** Returns the warning of topics whose tables have gone. */
     public static String missingTables(Collection<String> topics) {
-        return "The source has no table for " + String.join(", ", topics)
-                + ", so its rows stay in the targets as they are; restore the table, or drop those targets.";
+        return "The mirror has no table for " + String.join(", ", topics)
+                + " any more, so its rows stay in the targets as they are; restore or select the table, or drop those targets.";
     }
 }

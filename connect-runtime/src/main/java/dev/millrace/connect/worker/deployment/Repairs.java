@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the existing topics of a request that lack their kind, and the sources that would continue behind the rows of a deleted topic. */
 final class Repairs implements Repair.Finder {
@@ -137,15 +138,25 @@ final class Repairs implements Repair.Finder {
         if (tables.isEmpty()) {
             return Optional.empty();
         }
+        var repair = new Repair("reset offsets of " + source.connector(), true, reload::begin, reload::end);
         String what = established.isEmpty()
                 ? "all its input"
                 : tables.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                         + (tables.size() > NAMED_MAX ? " and " + (tables.size() - NAMED_MAX) + " more" : "");
+        if (!established.isEmpty() && reload.partitions().stream().allMatch(partition -> hasLeft(partition, claims))) {
+            return Optional.of(repair);
+        }
         problems.accept(Diagnostic.warning(
                 source.connector(),
                 "the topic that had its rows is gone, so it reads " + what + " again: a target without keys, or a job"
                         + " that has kept its state, gets those rows a second time"));
-        return Optional.of(new Repair("reset offsets of " + source.connector(), true, reload::begin, reload::end));
+        return Optional.of(repair);
+    }
+
+    /** Returns whether an offset is that of a table which a mirror no longer selects. */
+    private static boolean hasLeft(Map<String, ? extends @Nullable Object> partition, List<String> claims) {
+        String topic = StaleOffsets.mirroredTopicOf(partition);
+        return topic != null && !ClaimRules.covers(claims, topic);
     }
 
     /** Returns the topics that are others than those of the same names that the source has written to. */
