@@ -21,8 +21,8 @@ public final class MirrorState {
     private static final long SAMPLE_INTERVAL_MS_MAX = 10_000;
     private static final long MS_PER_TABLE = 50;
 
-    /** Limits how often the phases of all tables are copied: once a second for 2,000 tables. */
-    private static final int TABLES_PER_MS = 2;
+    /** Limits how often the phases of all tables are copied: every two seconds for 2,000 tables. */
+    private static final int TABLES_PER_MS = 1;
 
     private @Nullable MirrorFigures last;
     private long lookedMs;

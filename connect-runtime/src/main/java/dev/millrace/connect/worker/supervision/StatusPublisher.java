@@ -53,6 +53,10 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         private final ActivityTracker tracker;
         private StatusStore.@Nullable Status status;
         private @Nullable Activity activity;
+
+        /** The store's object that was last found equal to {@link #activity}. Comparing them takes long with many tables. */
+        private @Nullable Activity confirmed;
+
         private CompletableFuture<?> write = CompletableFuture.allOf();
         private long writtenAtMs;
         private volatile List<Problem> repairs = List.of();
@@ -60,6 +64,14 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
 
         private Published(ActivityTracker tracker) {
             this.tracker = tracker;
+        }
+
+        @SuppressWarnings("ReferenceEquality") // The store has a new object for each record.
+        boolean isStoredAs(Activity stored) {
+            if (stored != confirmed && stored.equals(activity)) {
+                confirmed = stored;
+            }
+            return stored == confirmed;
         }
     }
 
@@ -163,13 +175,14 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
                 || (settled && !status.equals(storage.statuses().of(id)));
         if (newStatus
                 || (last.write.isDone() && !activity.equals(last.activity))
-                || (settled && !activity.equals(storage.activities().of(id)))) {
+                || (settled && !last.isStoredAs(storage.activities().of(id)))) {
             last.write = storage.activities().put(storage.log(), id, activity).whenComplete((written, error) -> {
                 if (error != null) {
                     LOG.warn("Activity not written: {} error={}", id, error.toString());
                 }
             });
             last.activity = activity;
+            last.confirmed = null;
             last.writtenAtMs = nowMs;
         }
         if (newStatus) {
