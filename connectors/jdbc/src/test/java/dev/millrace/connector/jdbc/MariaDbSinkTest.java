@@ -164,4 +164,13 @@ class MariaDbSinkTest extends SinkSuite {
         task.put(List.of(order(1, 2, "saw", 1)));
         assertThat(sink.texts("SELECT id FROM orders ORDER BY id")).containsExactly("1", "2");
     }
+
+    @Test
+    void doubts_a_table_that_was_truncated_and_filled_again() {
+        assertThat(warningsAfterPause(
+                        "TRUNCATE orders", "INSERT INTO orders VALUES (0, 'a', 9), (1, 'a', 9), (2, 'a', 9)"))
+                .singleElement()
+                .asString()
+                .contains("was truncated, replaced or altered in the target");
+    }
 }

@@ -44,6 +44,19 @@ abstract class SinkSuite {
             .field("amount", INT32_SCHEMA)
             .build();
 
+    private static final String[] WATCHED = {
+        "exactly.once",
+        "true",
+        "table.description",
+        "true",
+        "insert.mode",
+        "upsert",
+        "pk.mode",
+        "record_value",
+        "pk.fields",
+        "id"
+    };
+
     private final TestDatabase kind;
     final TestSink sink;
     final Worker tolerant = Worker.tolerant();
@@ -99,18 +112,7 @@ abstract class SinkSuite {
     /** Starts a task whose worker watches its tables, and has it write some orders and look at their table. */
     JdbcSinkTask watch(long... ids) {
         tolerant.figures.setFreshness(Map.of());
-        JdbcSinkTask task = sink.start(
-                tolerant,
-                "exactly.once",
-                "true",
-                "table.description",
-                "true",
-                "insert.mode",
-                "upsert",
-                "pk.mode",
-                "record_value",
-                "pk.fields",
-                "id");
+        JdbcSinkTask task = sink.start(tolerant, WATCHED);
         task.put(LongStream.of(ids).mapToObj(SinkSuite::order).toList());
         task.flush(Map.of());
         return task;
@@ -131,10 +133,25 @@ abstract class SinkSuite {
     @Test
     void doubts_a_table_once_whose_column_was_replaced_while_it_was_stopped() {
         assertThat(warningsAfterPause(
-                        "ALTER TABLE orders DROP COLUMN item", "ALTER TABLE orders ADD COLUMN item CHAR(3)"))
+                        "ALTER TABLE orders DROP COLUMN amount", "ALTER TABLE orders ADD COLUMN amount BIGINT"))
                 .singleElement()
                 .asString()
                 .contains("was truncated, replaced or altered in the target");
+    }
+
+    @Test
+    void doubts_a_table_that_is_altered_just_after_the_sink_has_made_it() {
+        tolerant.stepped = Set.of("orders");
+        JdbcSinkTask task = sink.start(tolerant, WATCHED);
+        task.put(List.of(order(0)));
+        task.stop();
+        sink.database.execute("ALTER TABLE orders DROP COLUMN amount");
+        sink.database.execute("ALTER TABLE orders ADD COLUMN amount BIGINT");
+
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            watch(1);
+            assertThat(warnings.lines()).singleElement().asString().contains("altered in the target");
+        }
     }
 
     @Test

@@ -210,7 +210,7 @@ public abstract class Engine {
     }
 
     /** Returns facts about a table that no change of rows affects. If one ceases to hold, a statement may have changed or hidden rows. */
-    public List<String> tableFacts(Handle handle, TableName table) {
+    public List<String> tableFacts(Handle handle, TableName table) throws SQLException {
         return handle.select("SELECT * FROM " + dialect.quote(table) + " WHERE 1 = 0")
                 .scanResultSet((result, context) -> {
                     try (context) {

@@ -6,11 +6,13 @@ import dev.millrace.connector.jdbc.definition.Refill;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
+import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /** The catalog of MySQL and MariaDB. It reads SHOW CREATE TABLE: their information schemas differ, and quote defaults ambiguously. */
@@ -67,6 +70,28 @@ final class MySqlEngine extends Engine {
 
     MySqlEngine(Dialect dialect) {
         super(dialect, new SqlTokens.Syntax("'\"`", true), OPTIONS);
+    }
+
+    /** Adds InnoDB's id of the table, which TRUNCATE and a restore renew. Only a user with the right PROCESS sees it. */
+    @Override
+    public List<String> tableFacts(Handle handle, TableName table) throws SQLException {
+        List<String> facts = new ArrayList<>(super.tableFacts(handle, table));
+        String version = handle.getConnection().getMetaData().getDatabaseProductVersion();
+        String view = version.contains("MariaDB") || version.startsWith("5.") ? "INNODB_SYS_TABLES" : "INNODB_TABLES";
+        try {
+            handle.select(
+                            "SELECT TABLE_ID FROM information_schema." + view
+                                    + " WHERE NAME = CONCAT(COALESCE(?, DATABASE()), '/', ?)",
+                            table.schema(),
+                            table.table())
+                    .mapTo(String.class)
+                    .forEach(facts::add);
+        } catch (JdbiException e) {
+            if (!(e.getCause() instanceof SQLException cause && dialect.kindOf(cause) == FailureKind.DENIED)) {
+                throw e;
+            }
+        }
+        return facts;
     }
 
     @Override

@@ -279,6 +279,7 @@ public final class Sink implements TableWriter {
             if (checks) {
                 check();
             }
+            stampOwnChanges();
             partitions.endBatch().forEach(context::offset);
             failures = isStepDue ? failures : 0;
         } catch (JdbiException e) {
@@ -301,6 +302,7 @@ public final class Sink implements TableWriter {
         partitions.onEndOfInput();
         try {
             described.completion().onEndOfInput(ownTopics);
+            stampOwnChanges();
         } catch (JdbiException e) {
             throw retry(e, 0);
         } finally {
@@ -326,6 +328,12 @@ public final class Sink implements TableWriter {
             Code.INCOMPLETE_TARGET.warn(
                     "The target's sequences may be behind its rows; run again before you insert there: {}",
                     database.explain(e));
+        }
+    }
+
+    private void stampOwnChanges() {
+        if (offsets != null) {
+            described.stamps().renewOwnChanges(this::hasAllRows);
         }
     }
 

@@ -98,6 +98,7 @@ public final class Alterations {
                 .map(changed -> changed.columns().get(column))
                 .filter(TableColumn::nullable)
                 .isPresent();
+        described.stamps().clear(table);
         database.define(database.call(handle -> dialect.engine().allowNull(handle, table, column)), isNullable);
         if (!isNullable.getAsBoolean()) {
             return false;

@@ -102,7 +102,8 @@ public record TableNote(
     }
 
     TableNote with(Added others) {
-        return new TableNote(origin, table, prepared, filled, made, pending, others, stamp);
+        boolean isSame = others.constraints().equals(addedConstraints());
+        return new TableNote(origin, table, prepared, filled, made, pending, others, isSame ? stamp : List.of());
     }
 
     TableNote with(Origin other, TableName name) {

@@ -8,11 +8,13 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.table.RecordJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -50,6 +52,7 @@ public final class TableNotes {
     private final String owner;
     private final Map<String, TableNote> own = new LinkedHashMap<>();
     private final List<TableNote> others = new ArrayList<>();
+    private final Set<TableName> unstamped = new HashSet<>();
 
     public TableNotes(Database database, @Nullable Store store, String connector) {
         this.database = database;
@@ -165,7 +168,9 @@ public final class TableNotes {
     }
 
     List<TableNote> own(TableName table) {
-        return own.values().stream().filter(note -> note.name().equals(table)).toList();
+        return own.values().stream()
+                .filter(note -> note.table().equals(table.parts()))
+                .toList();
     }
 
     /** Returns the notes of all connectors, the own ones first. */
@@ -189,6 +194,16 @@ public final class TableNotes {
             }
         }
         keep(note);
+        if (note.stamp().isEmpty()) {
+            unstamped.add(note.name());
+        }
+    }
+
+    /** Returns the tables whose notes this task has left without a stamp since the last call. */
+    Set<TableName> takeUnstamped() {
+        Set<TableName> taken = Set.copyOf(unstamped);
+        unstamped.clear();
+        return taken;
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Notices that someone else has truncated, replaced or altered a table, also while the sink was stopped. A table's stamp has the hashes of its
@@ -18,6 +19,20 @@ public final class TableStamps {
     TableStamps(Database database, TableNotes notes) {
         this.database = database;
         this.notes = notes;
+    }
+
+    /** Call it before an own statement that may rebuild a table, and that its note does not show. */
+    public void clear(TableName table) {
+        notes.own(table).forEach(note -> notes.put(note.withStamp(List.of())));
+    }
+
+    /** Stamps the tables of some topics that this task has just made or altered, so that no change of others passes as a part of that. */
+    public void renewOwnChanges(Predicate<String> topics) {
+        notes.takeUnstamped().stream()
+                .filter(table -> notes.own(table).stream()
+                        .anyMatch(note -> note.stamp().isEmpty()
+                                && topics.test(note.origin().topic())))
+                .forEach(this::renew);
     }
 
     /** Stores a table's present stamp, and returns whether a fact of its former one has ceased to hold. A new column or partition ends none. */
