@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorOffsets.Entry;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.deployment.Deployments;
+import dev.millrace.connect.worker.storage.DueRepairs;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,8 +53,12 @@ public record CallerOffsets(HttpRole role, ConnectWorker worker, Deployments dep
 
     /** Returns a message about the result. */
     public String alter(ConnectorOffsets wanted) {
-        return worker.alterOffsets(
+        String result = worker.alterOffsets(
                 connector, wanted.offsets() == null ? wanted : new ConnectorOffsets(checked(wanted.offsets())));
+        if (worker.connector(connector).type() == ConnectorType.SINK) {
+            new DueRepairs(worker.writable()).doubtAll(connector, "This sink's offsets were changed");
+        }
+        return result;
     }
 
     /** Checks like {@link #alter}, since an administrator may restore them. */

@@ -187,6 +187,23 @@ class TroublesIT {
                     TroubledPipeline::followAdvice,
                     new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "has found differences", true)),
             new Trouble(
+                    "passed",
+                    NONE,
+                    "",
+                    p -> {
+                        p.millrace("pause @-report", 0);
+                        p.inSource("DELETE FROM orders WHERE id = 2");
+                        await().until(() -> p.millrace("describe @", 0)
+                                .matches("(?s).*-report +sink +PAUSED +1 PAUSED +\\d+ +\\S+ +[1-9].*"));
+                        p.millrace("offsets set @-report --to latest", 0);
+                        p.millrace("resume @-report", 0);
+                    },
+                    p -> {
+                        p.followAdvice();
+                        p.inSource("INSERT INTO orders VALUES (2, 'NO', 20, 1)");
+                    },
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "has found differences", true)),
+            new Trouble(
                     "halted",
                     NONE,
                     "stale: 20s",

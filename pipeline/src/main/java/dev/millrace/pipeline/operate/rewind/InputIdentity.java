@@ -6,7 +6,9 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.rows.contract.end.SettingRole;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +31,12 @@ record InputIdentity(Set<String> topicIds, int checksum) {
                 .sorted()
                 .collect(Collectors.joining("\n"));
         return new InputIdentity(topicIds, selection.hashCode());
+    }
+
+    static Map<String, String> transformsIn(Map<String, String> config) {
+        Map<String, String> settings = new HashMap<>(config);
+        settings.keySet().removeIf(name -> TRANSFORMS.stream().noneMatch(name::startsWith));
+        return settings;
     }
 
     private static List<String> selection(RunningWorker worker, DeployedPart part) {

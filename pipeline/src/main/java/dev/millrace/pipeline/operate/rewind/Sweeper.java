@@ -1,17 +1,23 @@
 package dev.millrace.pipeline.operate.rewind;
 
+import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.storage.DueRepairs;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.Lasting;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.LogStatus.Phase;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +46,9 @@ public final class Sweeper implements AutoCloseable {
     private final ConnectWorker worker;
     private final Consumer<Problem> out;
     private final CountDownLatch closed = new CountDownLatch(1);
+
+    /** The settings that filter and change each sink's rows, as they were last seen. */
+    private final Map<String, Map<String, String>> transforms = new HashMap<>();
 
     /** @param out takes the lines for the user */
     public Sweeper(ConnectWorker worker, Consumer<Problem> out) {
@@ -73,6 +82,7 @@ public final class Sweeper implements AutoCloseable {
             for (long tick = 1; !closed.await(TICK_MS, TimeUnit.MILLISECONDS); tick++) {
                 long latest = running.storage().plan().image().version();
                 boolean isLoading = isAnyMirrorLoading(running);
+                doubtChangedSinks(running);
                 changedTick = isLoading || latest != version ? tick : changedTick;
                 version = latest;
                 boolean followsChange = !isLoading && tick - changedTick < TICKS_PER_ROUND_MAX;
@@ -86,6 +96,25 @@ public final class Sweeper implements AutoCloseable {
         } catch (RequestRefusedException stopping) {
             LOG.debug("Sweeps end with their worker: reason={}", stopping.getMessage());
         }
+    }
+
+    /** A sink with another {@code where} or {@code select} keeps the rows that it has written before. */
+    private void doubtChangedSinks(RunningWorker running) {
+        Map<String, ConnectorPlan> plans = running.storage().plan().image().connectors();
+        transforms.keySet().retainAll(plans.keySet());
+        plans.forEach((name, plan) -> {
+            Map<String, String> present = InputIdentity.transformsIn(plan.config());
+            try {
+                if (running.isFirst()
+                        && Part.isSink(plan.config())
+                        && !present.equals(transforms.getOrDefault(name, present))) {
+                    new DueRepairs(worker.writable()).doubtAll(name, "This sink's transformations have changed");
+                }
+                transforms.put(name, present);
+            } catch (KafkaException e) {
+                LOG.warn("A doubt is not stored, will try again: connector={} error={}", name, e.toString());
+            }
+        });
     }
 
     private boolean hasDoubts() {
