@@ -29,7 +29,8 @@ public final class Sweeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
     private static final long TICK_MS = 3_000;
-    private static final int TICKS_PER_ROUND_MAX = 20;
+    private static final int TICKS_AFTER_CHANGE = 20;
+    private static final int TICKS_PER_ROUND_MAX = 100;
 
     private record Context(ConnectWorker worker, boolean isLive, CountDownLatch closed) implements OperationContext {
         @Override
@@ -85,7 +86,7 @@ public final class Sweeper implements AutoCloseable {
                 doubtChangedSinks(running);
                 changedTick = isLoading || latest != version ? tick : changedTick;
                 version = latest;
-                boolean followsChange = !isLoading && tick - changedTick < TICKS_PER_ROUND_MAX;
+                boolean followsChange = !isLoading && tick - changedTick < TICKS_AFTER_CHANGE;
                 if (running.isFirst()
                         && (followsChange || (!isLoading && hasDoubts()) || tick % TICKS_PER_ROUND_MAX == 0)) {
                     round(true);

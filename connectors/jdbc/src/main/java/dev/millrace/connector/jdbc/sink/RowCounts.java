@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import org.apache.kafka.common.TopicPartition;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.math.BigDecimal;
@@ -21,10 +22,11 @@ final class RowCounts {
     private static final MathContext ESTIMATE_DIGITS = new MathContext(2);
     private static final long ROUND_MS_MAX = 100;
     private static final int PAUSE_PER_WORK = 50;
+    private static final int IDLE_PAUSE_PER_WORK = 400;
     private static final long PAUSE_MS_MAX = 20_000;
 
     /** Others may change a table too, and a server renews its estimate some time after a change. */
-    private static final int UNCHANGED_PER_ROUND = 10;
+    private static final int UNCHANGED_PER_ROUND = 30;
 
     /**
      * @param version the sum of its topics' offsets at that time
@@ -45,6 +47,7 @@ final class RowCounts {
     private final LongSupplier clockMs;
     private final ForeignChanges changes;
     private final Map<TableName, Count> counts = new HashMap<>();
+    private Map<TopicPartition, Long> lastWritten = Map.of();
     private long dueMs = Long.MIN_VALUE;
 
     RowCounts(Database database, SinkOffsets offsets, LongSupplier clockMs, ForeignChanges changes) {
@@ -58,8 +61,11 @@ final class RowCounts {
     Map<String, Long> update(Map<TableName, Set<String>> tables) {
         long startMs = clockMs.getAsLong();
         if (startMs >= dueMs) {
-            countOldest(tables, startMs + ROUND_MS_MAX);
-            dueMs = startMs + Math.min(PAUSE_MS_MAX, PAUSE_PER_WORK * (clockMs.getAsLong() - startMs));
+            Map<TopicPartition, Long> written = offsets.written();
+            countOldest(tables, versionsAt(written), startMs + ROUND_MS_MAX);
+            int pausePerWork = written.equals(lastWritten) ? IDLE_PAUSE_PER_WORK : PAUSE_PER_WORK;
+            lastWritten = written;
+            dueMs = startMs + Math.min(PAUSE_MS_MAX, pausePerWork * (clockMs.getAsLong() - startMs));
         }
         Map<String, Long> rows = new HashMap<>();
         tables.forEach((table, topics) -> {
@@ -70,8 +76,7 @@ final class RowCounts {
         return rows;
     }
 
-    private void countOldest(Map<TableName, Set<String>> tables, long untilMs) {
-        ToLongFunction<Set<String>> versions = versions();
+    private void countOldest(Map<TableName, Set<String>> tables, ToLongFunction<Set<String>> versions, long untilMs) {
         int unchanged = 0;
         for (TableName table : tables.keySet().stream()
                 .sorted(Comparator.comparingLong(each -> last(each).atMs))
@@ -84,7 +89,7 @@ final class RowCounts {
             }
             long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
             // Another task may have deleted the rows during the count.
-            long versionAfter = rows < before.rows ? versions().applyAsLong(topics) : version;
+            long versionAfter = rows < before.rows ? versionsAt(offsets.written()).applyAsLong(topics) : version;
             changes.check(table, topics, before, new Count(versionAfter, rows, clockMs.getAsLong()));
             counts.put(table, new Count(version, rows, clockMs.getAsLong()));
             if (clockMs.getAsLong() >= untilMs) {
@@ -93,9 +98,9 @@ final class RowCounts {
         }
     }
 
-    private ToLongFunction<Set<String>> versions() {
+    private static ToLongFunction<Set<String>> versionsAt(Map<TopicPartition, Long> offsets) {
         Map<String, Long> written = new HashMap<>();
-        offsets.written().forEach((partition, next) -> written.merge(partition.topic(), next, Long::sum));
+        offsets.forEach((partition, next) -> written.merge(partition.topic(), next, Long::sum));
         return topics -> topics.stream()
                 .mapToLong(topic -> written.getOrDefault(topic, 0L))
                 .sum();
