@@ -22,7 +22,7 @@
     <dependency>
       <groupId>org.codehaus.plexus</groupId>
       <artifactId>plexus-compiler-javac</artifactId>
-      <version>2.16.2</version>
+      <version>2.20.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
