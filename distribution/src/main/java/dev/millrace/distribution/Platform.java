@@ -20,19 +20,17 @@ record Platform(String system, String processor) {
 
     /** Returns whether a native library is for this platform. Linux has those for glibc and for musl. */
     boolean runs(String library) {
-        String systems =
-                switch (system) {
-                    case "macos" -> "mac|darwin|osx";
-                    case "windows" -> "windows|win|win64";
-                    case "linux" -> "linux|linux64";
-                    default -> Pattern.quote(system);
-                };
-        String processors =
-                switch (processor) {
-                    case "x86_64" -> "x86_64|amd64|linux64|win64";
-                    case "aarch64" -> "aarch64|arm64";
-                    default -> Pattern.quote(processor);
-                };
+        String systems = switch (system) {
+            case "macos" -> "mac|darwin|osx";
+            case "windows" -> "windows|win|win64";
+            case "linux" -> "linux|linux64";
+            default -> Pattern.quote(system);
+        };
+        String processors = switch (processor) {
+            case "x86_64" -> "x86_64|amd64|linux64|win64";
+            case "aarch64" -> "aarch64|arm64";
+            default -> Pattern.quote(processor);
+        };
         return hasWord(library, systems) && hasWord(library, processors);
     }
 

@@ -135,8 +135,9 @@ class StreamsApplicationTest {
                 awaitDrained(application);
                 String topic = id + "-by-value-repartition";
                 assertThat(cluster.ends(topic).values()).anyMatch(end -> end > 0);
-                Awaitility.await().untilAsserted(() -> assertThat(cluster.beginnings(topic))
-                        .isEqualTo(cluster.ends(topic)));
+                Awaitility.await()
+                        .untilAsserted(
+                                () -> assertThat(cluster.beginnings(topic)).isEqualTo(cluster.ends(topic)));
             }
         }
     }

@@ -60,21 +60,23 @@ class FlushBenchmark {
         AtomicInteger next = new AtomicInteger();
         CountDownLatch done = new CountDownLatch(producers);
         List<Throwable> failures = new ArrayList<>();
-        IntStream.range(0, producers).forEach(i -> new Thread(() -> {
-                    try (KafkaProducer<String, String> producer =
-                            broker.producer(Map.of("acks", "all", "linger.ms", 0))) {
-                        String value = "x".repeat(1024);
-                        for (int n = next.getAndIncrement(); n < records; n = next.getAndIncrement()) {
-                            long before = System.nanoTime();
-                            producer.send(new ProducerRecord<>("forced", value)).get();
-                            latencies[n] = System.nanoTime() - before;
-                        }
-                    } catch (Exception e) {
-                        failures.add(e);
-                    }
-                    done.countDown();
-                })
-                .start());
+        IntStream.range(0, producers)
+                .forEach(i -> new Thread(() -> {
+                            try (KafkaProducer<String, String> producer =
+                                    broker.producer(Map.of("acks", "all", "linger.ms", 0))) {
+                                String value = "x".repeat(1024);
+                                for (int n = next.getAndIncrement(); n < records; n = next.getAndIncrement()) {
+                                    long before = System.nanoTime();
+                                    producer.send(new ProducerRecord<>("forced", value))
+                                            .get();
+                                    latencies[n] = System.nanoTime() - before;
+                                }
+                            } catch (Exception e) {
+                                failures.add(e);
+                            }
+                            done.countDown();
+                        })
+                        .start());
         done.await();
         if (!failures.isEmpty()) {
             throw new AssertionError(failures.get(0));

@@ -132,8 +132,9 @@ final class GroupComparisonClient implements AutoCloseable {
         refused("epoch -3", request -> request.setMemberEpoch(-3));
         refused("epoch -2 without instance", request -> request.setMemberEpoch(-2));
         refused("another assignor", request -> request.setServerAssignor("best"));
-        refused("an expression that cannot be read", request -> request.setSubscribedTopicNames(null)
-                .setSubscribedTopicRegex("["));
+        refused(
+                "an expression that cannot be read",
+                request -> request.setSubscribedTopicNames(null).setSubscribedTopicRegex("["));
         refused("epoch 5 of a group that is not there", request -> request.setMemberEpoch(5));
         refused("leave of a group that is not there", request -> request.setMemberEpoch(-1));
     }

@@ -43,15 +43,20 @@ class ManyAclsBench {
             time("create " + SINGLES + " one by one, beside none", () -> create(admin, ACLS, SINGLES, 1));
             time("create " + ACLS, () -> create(admin, 0, ACLS, PER_REQUEST));
             time("create " + SINGLES + " one by one", () -> create(admin, 2 * ACLS, SINGLES, 1));
-            time("list all", () -> assertThat(
-                            admin.describeAcls(AclBindingFilter.ANY).values().get())
-                    .hasSize(ACLS + 2 * SINGLES));
-            time("delete " + SINGLES + " by a filter each", () -> assertThat(admin.deleteAcls(acls(0, SINGLES).stream()
-                                    .map(AclBinding::toFilter)
-                                    .toList())
-                            .all()
-                            .get())
-                    .hasSize(SINGLES));
+            time(
+                    "list all",
+                    () -> assertThat(admin.describeAcls(AclBindingFilter.ANY)
+                                    .values()
+                                    .get())
+                            .hasSize(ACLS + 2 * SINGLES));
+            time(
+                    "delete " + SINGLES + " by a filter each",
+                    () -> assertThat(admin.deleteAcls(acls(0, SINGLES).stream()
+                                            .map(AclBinding::toFilter)
+                                            .toList())
+                                    .all()
+                                    .get())
+                            .hasSize(SINGLES));
             cluster.stop(1);
             time("start", () -> cluster.start(1));
         }

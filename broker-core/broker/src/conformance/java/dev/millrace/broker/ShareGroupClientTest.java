@@ -103,8 +103,9 @@ class ShareGroupClientTest {
             assertThat(poll(other)).extracting(ConsumerRecord::value).containsExactly("job");
 
             stuck.acknowledge(held);
-            assertThat(stuck.commitSync().values()).singleElement().satisfies(error -> assertThat(error)
-                    .containsInstanceOf(InvalidRecordStateException.class));
+            assertThat(stuck.commitSync().values())
+                    .singleElement()
+                    .satisfies(error -> assertThat(error).containsInstanceOf(InvalidRecordStateException.class));
         }
     }
 

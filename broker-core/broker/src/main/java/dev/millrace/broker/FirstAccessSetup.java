@@ -63,8 +63,10 @@ record FirstAccessSetup(AccessStore store, Supplier<ClientImage> image, boolean 
             return;
         }
         if (before.credentials().isEmpty()) {
-            await("users", store.addUsers(first.users()), now -> !now.credentials()
-                    .isEmpty());
+            await(
+                    "users",
+                    store.addUsers(first.users()),
+                    now -> !now.credentials().isEmpty());
             LOG.info("Stored the first users: count={}", first.users().size());
         } else if (first.users().stream().noneMatch(user -> before.credentials().containsKey(user.name()))) {
             LOG.warn("The first users are not stored, since the cluster has other users: add them with millrace users");

@@ -95,12 +95,14 @@ final class ShareCoordinator {
     void follow(Partitions partitions) {
         partitions.listen(
                 TOPIC,
-                () -> new CoordinatorTopicListener(runtime(), (partition, leaderEpoch) -> new StatePruning(
-                                runtime(),
-                                partition,
-                                leaderEpoch,
-                                config.shareSettings().pruneIntervalMs())
-                        .schedule()));
+                () -> new CoordinatorTopicListener(
+                        runtime(),
+                        (partition, leaderEpoch) -> new StatePruning(
+                                        runtime(),
+                                        partition,
+                                        leaderEpoch,
+                                        config.shareSettings().pruneIntervalMs())
+                                .schedule()));
     }
 
     /** Carries out an effect of the group coordinator. Only share groups have any. */

@@ -70,9 +70,10 @@ final class ExpectedTransactions {
     void check(SimulatedBroker broker, int partitions) {
         for (int partition = 0; partition < partitions; partition++) {
             Map<String, List<String>> read = new HashMap<>();
-            committed(broker, partition).forEach(value -> read.computeIfAbsent(
-                            value.substring(0, value.lastIndexOf('/')), none -> new ArrayList<>())
-                    .add(value));
+            committed(broker, partition)
+                    .forEach(value -> read.computeIfAbsent(
+                                    value.substring(0, value.lastIndexOf('/')), none -> new ArrayList<>())
+                            .add(value));
             for (List<Produced> ofId : byId.values()) {
                 for (Produced produced : ofId) {
                     check(produced, partition, read.getOrDefault(produced.name, List.of()));
@@ -85,13 +86,12 @@ final class ExpectedTransactions {
         List<String> written = produced.values.getOrDefault(partition, List.of());
         boolean all = read.equals(written);
         boolean none = read.isEmpty();
-        boolean kept =
-                switch (produced.outcome) {
-                    case COMMITTED -> all;
-                    case ABORTED -> none;
-                    case UNKNOWN -> all || none;
-                    case OPEN -> throw new AssertionError(produced.name + " has not ended");
-                };
+        boolean kept = switch (produced.outcome) {
+            case COMMITTED -> all;
+            case ABORTED -> none;
+            case UNKNOWN -> all || none;
+            case OPEN -> throw new AssertionError(produced.name + " has not ended");
+        };
         if (!kept) {
             throw new AssertionError(produced.name + " is " + produced.outcome + ", but of " + written
                     + " in partition " + partition + " " + read + " are read");

@@ -125,8 +125,10 @@ final class ModelBatches {
     /** @param outcomes receives the result of each batch that is still tracked */
     void onAnswer(List<ModelBatch> sent, ApiMessage answer, boolean failing, BiConsumer<ModelBatch, Errors> outcomes) {
         Map<Integer, Errors> errors = new TreeMap<>();
-        ((ProduceResponseData) answer).responses().forEach(topic -> topic.partitionResponses()
-                .forEach(partition -> errors.put(partition.index(), Errors.forCode(partition.errorCode()))));
+        ((ProduceResponseData) answer)
+                .responses()
+                .forEach(topic -> topic.partitionResponses()
+                        .forEach(partition -> errors.put(partition.index(), Errors.forCode(partition.errorCode()))));
         for (ModelBatch batch : sent) {
             Flight flight = flight(batch);
             if (flight == null) {

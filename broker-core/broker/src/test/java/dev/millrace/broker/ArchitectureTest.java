@@ -271,10 +271,13 @@ class ArchitectureTest {
 
     @ArchTest
     static void every_package_is_deterministic_or_an_io_shell(JavaClasses all) {
-        all.stream().map(JavaClass::getPackage).distinct().forEach(found -> assertThat(
-                        found.isAnnotatedWith(Deterministic.class) ^ found.isAnnotatedWith(IoShell.class))
-                .as("%s has a package-info with one of @Deterministic, @IoShell", found.getName())
-                .isTrue());
+        all.stream()
+                .map(JavaClass::getPackage)
+                .distinct()
+                .forEach(found -> assertThat(
+                                found.isAnnotatedWith(Deterministic.class) ^ found.isAnnotatedWith(IoShell.class))
+                        .as("%s has a package-info with one of @Deterministic, @IoShell", found.getName())
+                        .isTrue());
     }
 
     @ArchTest

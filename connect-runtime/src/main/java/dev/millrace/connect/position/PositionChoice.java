@@ -104,8 +104,9 @@ public final class PositionChoice {
 
     /** A table that is added to a mirror is part of no position before it is loaded. A job would take it for empty. */
     private static boolean areFilled(Map<WriterHistory, List<String>> inputs, long number) {
-        return inputs.entrySet().stream().allMatch(own -> own.getValue().stream()
-                .allMatch(requireNonNull(own.getKey().at(number)).ends()::has));
+        return inputs.entrySet().stream()
+                .allMatch(own -> own.getValue().stream()
+                        .allMatch(requireNonNull(own.getKey().at(number)).ends()::has));
     }
 
     /** A position also counts without new records if the mirrors upstream have moved, since sinks wait for its announcement. */

@@ -62,9 +62,10 @@ public final class PositionImage {
             release(writer);
             writer.claim = claim;
             writer.onGeneration(claim.generation());
-            claim.topics().forEach(topic -> claimants
-                    .computeIfAbsent(topic, absent -> new HashSet<>())
-                    .add(writer));
+            claim.topics()
+                    .forEach(topic -> claimants
+                            .computeIfAbsent(topic, absent -> new HashSet<>())
+                            .add(writer));
         } else {
             release(writer);
             writers.remove(connector);
@@ -111,8 +112,9 @@ public final class PositionImage {
     public Map<String, Set<String>> restingWriters() {
         return writers.values().stream()
                 .filter(this::isResting)
-                .collect(Collectors.toMap(writer -> writer.name, writer -> Objects.requireNonNull(writer.claim)
-                        .topics()));
+                .collect(Collectors.toMap(
+                        writer -> writer.name,
+                        writer -> Objects.requireNonNull(writer.claim).topics()));
     }
 
     boolean isResting(WriterHistory writer) {

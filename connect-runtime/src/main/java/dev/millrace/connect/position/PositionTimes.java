@@ -40,8 +40,10 @@ public final class PositionTimes {
     public Map<String, SourceTime> ofReader(Map<TopicPartition, Long> offsets) {
         Map<String, List<TopicPartition>> partitions =
                 offsets.keySet().stream().collect(Collectors.groupingBy(TopicPartition::topic));
-        return ofReader(partitions.keySet(), (topic, ends) -> requireNonNull(partitions.get(topic)).stream()
-                .allMatch(partition -> ends.of(partition) <= requireNonNull(offsets.get(partition))));
+        return ofReader(
+                partitions.keySet(),
+                (topic, ends) -> requireNonNull(partitions.get(topic)).stream()
+                        .allMatch(partition -> ends.of(partition) <= requireNonNull(offsets.get(partition))));
     }
 
     /** Returns the times of a reader that has yet to read anything. They are known only as long as its topics were empty. */

@@ -43,12 +43,11 @@ public final class RootResource {
     @Path("/health")
     public Response health() {
         WorkerHealth health = worker.health();
-        int status =
-                switch (health.status()) {
-                    case healthy -> 200;
-                    case starting -> 503;
-                    case unhealthy -> 500;
-                };
+        int status = switch (health.status()) {
+            case healthy -> 200;
+            case starting -> 503;
+            case unhealthy -> 500;
+        };
         return Response.status(status).entity(health).build();
     }
 }

@@ -53,9 +53,11 @@ public final class SourceLetters {
         try {
             return write(failed, WITH_SCHEMAS, this::withSchema);
         } catch (RuntimeException notConnectData) {
-            return write(failed, PLAIN, (schema, value) -> PlainValues.json(schema, value)
-                    .toString()
-                    .getBytes(UTF_8));
+            return write(
+                    failed,
+                    PLAIN,
+                    (schema, value) ->
+                            PlainValues.json(schema, value).toString().getBytes(UTF_8));
         }
     }
 

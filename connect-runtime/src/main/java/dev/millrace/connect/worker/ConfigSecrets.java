@@ -83,9 +83,11 @@ public final class ConfigSecrets {
 
     /** While a plugin fails to define its settings, any of them may be a password. */
     private LiteralSecrets literalsOrAll(Map<String, String> config) {
-        return new LiteralSecrets(passwords.apply(config).orElseGet(() -> config.keySet().stream()
-                .filter(setting -> !NEVER_SECRET.contains(setting))
-                .collect(Collectors.toSet())));
+        return new LiteralSecrets(passwords
+                .apply(config)
+                .orElseGet(() -> config.keySet().stream()
+                        .filter(setting -> !NEVER_SECRET.contains(setting))
+                        .collect(Collectors.toSet())));
     }
 
     LiteralSecrets literals(Map<String, String> config) {

@@ -474,8 +474,11 @@ final class ConfigValidator {
         StringBuilder message = new StringBuilder("Connector configuration is invalid and contains the following ")
                 .append(validation.errorCount())
                 .append(" error(s):");
-        validation.configs().forEach(setting -> setting.value().errors().forEach(error -> message.append('\n')
-                .append(error)));
+        validation
+                .configs()
+                .forEach(setting -> setting.value()
+                        .errors()
+                        .forEach(error -> message.append('\n').append(error)));
         message.append("\nYou can also find the above list of errors at the endpoint"
                 + " `/connector-plugins/{connectorType}/config/validate`");
         throw RequestRefusedException.badRequest(message.toString())

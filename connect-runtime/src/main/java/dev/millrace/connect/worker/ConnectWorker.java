@@ -99,9 +99,13 @@ public final class ConnectWorker implements AutoCloseable {
                 onLogLevel.accept(level);
             }
         });
-        started.storage().peers().serve(started.storage().log(), request -> peerServices
-                .getOrDefault(request.split(" ", 2)[0], onPeerCall)
-                .apply(request));
+        started.storage()
+                .peers()
+                .serve(
+                        started.storage().log(),
+                        request -> peerServices
+                                .getOrDefault(request.split(" ", 2)[0], onPeerCall)
+                                .apply(request));
         running = started;
         if (closed) {
             started.close();

@@ -88,10 +88,12 @@ public record ConnectorCheck(
         Map<String, Map<String, String>> reachable = new LinkedHashMap<>(valid);
         reachable.keySet().removeIf(deep.negate());
         TableCheck tables = validator.tableCheck().withOffsets(offsets);
-        found.addAll(review.of(valid, name -> Stream.ofNullable(reachable.get(name))
-                .flatMap(config -> tables.knownTables(config).stream())
-                .map(Table::topic)
-                .toList()));
+        found.addAll(review.of(
+                valid,
+                name -> Stream.ofNullable(reachable.get(name))
+                        .flatMap(config -> tables.knownTables(config).stream())
+                        .map(Table::topic)
+                        .toList()));
         found.addAll(tables.problems(reachable, name -> true));
         return found;
     }

@@ -160,8 +160,9 @@ final class OffsetRequests {
             String done) {
         Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> ofConnector = new HashMap<>(changes);
         ofConnector.keySet().removeIf(MirrorOffsets::isOwn);
-        boolean confirmed = ask(config, (plugin, resolved) -> ((SourceConnector) plugin)
-                .alterOffsets(resolved, new HashMap<>(ofConnector)));
+        boolean confirmed = ask(
+                config,
+                (plugin, resolved) -> ((SourceConnector) plugin).alterOffsets(resolved, new HashMap<>(ofConnector)));
         stores.fence(connector, config);
         try (SourceOffsets offsets = stores.offsets(connector, config)) {
             offsets.write(changes);

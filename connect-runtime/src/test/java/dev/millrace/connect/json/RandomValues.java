@@ -29,26 +29,25 @@ final class RandomValues {
 
     Schema schema(int depth) {
         int kind = random.nextInt(depth == 0 ? SCALARS : SCALARS + 8);
-        SchemaBuilder schema =
-                switch (kind) {
-                    case 0 -> SchemaBuilder.bool();
-                    case 1 -> SchemaBuilder.int8();
-                    case 2 -> SchemaBuilder.int16();
-                    case 3 -> SchemaBuilder.int32();
-                    case 4 -> SchemaBuilder.int64();
-                    case 5 -> SchemaBuilder.float32();
-                    case 6 -> SchemaBuilder.float64();
-                    case 7 -> SchemaBuilder.string().doc(text());
-                    case 8 -> SchemaBuilder.bytes();
-                    case 9 -> Decimal.builder(random.nextInt(-3, 40));
-                    case 10 -> Date.builder();
-                    case 11 -> Time.builder();
-                    case 12 -> Timestamp.builder();
-                    case 13 -> SchemaBuilder.array(schema(depth - 1));
-                    case 14 -> SchemaBuilder.map(Schema.STRING_SCHEMA, schema(depth - 1));
-                    case 15 -> SchemaBuilder.map(Schema.INT32_SCHEMA, schema(depth - 1));
-                    default -> struct(depth);
-                };
+        SchemaBuilder schema = switch (kind) {
+            case 0 -> SchemaBuilder.bool();
+            case 1 -> SchemaBuilder.int8();
+            case 2 -> SchemaBuilder.int16();
+            case 3 -> SchemaBuilder.int32();
+            case 4 -> SchemaBuilder.int64();
+            case 5 -> SchemaBuilder.float32();
+            case 6 -> SchemaBuilder.float64();
+            case 7 -> SchemaBuilder.string().doc(text());
+            case 8 -> SchemaBuilder.bytes();
+            case 9 -> Decimal.builder(random.nextInt(-3, 40));
+            case 10 -> Date.builder();
+            case 11 -> Time.builder();
+            case 12 -> Timestamp.builder();
+            case 13 -> SchemaBuilder.array(schema(depth - 1));
+            case 14 -> SchemaBuilder.map(Schema.STRING_SCHEMA, schema(depth - 1));
+            case 15 -> SchemaBuilder.map(Schema.INT32_SCHEMA, schema(depth - 1));
+            default -> struct(depth);
+        };
         if (kind < SCALARS && random.nextInt(4) == 0) {
             Object standard = value(schema);
             if (!standard.toString().equals("-0.0")) { // A schema is read as a tree, which has no negative zero.

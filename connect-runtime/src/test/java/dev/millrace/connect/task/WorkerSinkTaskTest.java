@@ -156,8 +156,9 @@ class WorkerSinkTaskTest {
             step();
 
             assertThat(task.puts).isOne();
-            assertThat(task.records).hasSize(2).allMatch(record -> record.headers()
-                    .isEmpty());
+            assertThat(task.records)
+                    .hasSize(2)
+                    .allMatch(record -> record.headers().isEmpty());
         }
 
         @Test

@@ -58,11 +58,12 @@ class ClientLayersTest {
     }
 
     private void assertGoElsewhereWithoutCredentials(List<Map<String, Object>> clients) {
-        assertThat(clients).allSatisfy(client -> assertThat(client)
-                .containsEntry("bootstrap.servers", ELSEWHERE)
-                .doesNotContainKeys(CREDENTIALS.keySet().toArray(String[]::new))
-                .containsEntry("security.protocol", "SSL")
-                .containsEntry("ssl.truststore.password", "trust"));
+        assertThat(clients)
+                .allSatisfy(client -> assertThat(client)
+                        .containsEntry("bootstrap.servers", ELSEWHERE)
+                        .doesNotContainKeys(CREDENTIALS.keySet().toArray(String[]::new))
+                        .containsEntry("security.protocol", "SSL")
+                        .containsEntry("ssl.truststore.password", "trust"));
     }
 
     @ParameterizedTest
@@ -70,9 +71,10 @@ class ClientLayersTest {
     void clients_for_the_workers_address_inherit_its_login(String address) {
         setForAll(connector, "override.bootstrap.servers", address);
 
-        assertThat(connectorClients()).allSatisfy(client -> assertThat(client)
-                .containsAllEntriesOf(CREDENTIALS)
-                .containsEntry("security.protocol", "SASL_SSL"));
+        assertThat(connectorClients())
+                .allSatisfy(client -> assertThat(client)
+                        .containsAllEntriesOf(CREDENTIALS)
+                        .containsEntry("security.protocol", "SASL_SSL"));
     }
 
     @Test
@@ -114,10 +116,11 @@ class ClientLayersTest {
         setForAll(connector, "override.bootstrap.servers", ELSEWHERE);
         setForAll(connector, "override.sasl.jaas.config", "connector");
 
-        assertThat(connectorClients()).allSatisfy(client -> assertThat(client)
-                .containsEntry("sasl.jaas.config", "connector")
-                .containsEntry("security.protocol", "SASL_SSL")
-                .doesNotContainKey("ssl.keystore.location"));
+        assertThat(connectorClients())
+                .allSatisfy(client -> assertThat(client)
+                        .containsEntry("sasl.jaas.config", "connector")
+                        .containsEntry("security.protocol", "SASL_SSL")
+                        .doesNotContainKey("ssl.keystore.location"));
     }
 
     @Test

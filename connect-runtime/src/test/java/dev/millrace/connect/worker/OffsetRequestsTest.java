@@ -81,9 +81,10 @@ class OffsetRequestsTest {
                 "{\"offsets\":[{\"partition\":{\"task\":\"0\"},\"offset\":{\"next\":7}}]}");
 
         assertThat(answer).contains("altered successfully");
-        assertThat(producer.history()).singleElement().satisfies(record -> assertThat(
-                        new String(record.value(), StandardCharsets.UTF_8))
-                .isEqualTo("{\"next\":7}"));
+        assertThat(producer.history())
+                .singleElement()
+                .satisfies(record -> assertThat(new String(record.value(), StandardCharsets.UTF_8))
+                        .isEqualTo("{\"next\":7}"));
     }
 
     @Test

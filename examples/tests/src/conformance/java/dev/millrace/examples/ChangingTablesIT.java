@@ -130,9 +130,10 @@ class ChangingTablesIT {
     private String awaitEqual(String source, Table table, String target, Supplier<String> name) {
         List<Map<String, Object>> expected = rows(source, "*", table.toString());
         String columns = String.join(", ", expected.get(0).keySet());
-        waiting().untilAsserted(() -> assertThat(rows(target, columns, name.get()))
-                .as("%s in %s, see %s", table, target, folder)
-                .hasToString(expected.toString()));
+        waiting()
+                .untilAsserted(() -> assertThat(rows(target, columns, name.get()))
+                        .as("%s in %s, see %s", table, target, folder)
+                        .hasToString(expected.toString()));
         return name.get();
     }
 

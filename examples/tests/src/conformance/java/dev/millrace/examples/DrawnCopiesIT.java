@@ -152,10 +152,15 @@ class DrawnCopiesIT {
             String output = terminal.run(
                     "bin/millrace run " + file + " --data " + file.resolveSibling("data") + " --verify" + flags);
             System.out.println(output);
-            assertAll("seed " + SEED, targets.stream().flatMap(target -> tables.stream()
-                    .map(table -> () -> assertThat(table.meanings(target.read(table)))
-                            .as("%s to %s, %s %s", source.kind(), target.kind(), table.name(), table.columns())
-                            .isEqualTo(table.meanings(rows.apply(table))))));
+            assertAll(
+                    "seed " + SEED,
+                    targets.stream()
+                            .flatMap(target -> tables.stream()
+                                    .map(table -> () -> assertThat(table.meanings(target.read(table)))
+                                            .as(
+                                                    "%s to %s, %s %s",
+                                                    source.kind(), target.kind(), table.name(), table.columns())
+                                            .isEqualTo(table.meanings(rows.apply(table))))));
         }
     }
 

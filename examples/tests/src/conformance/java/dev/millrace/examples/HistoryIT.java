@@ -143,10 +143,11 @@ class HistoryIT {
 
             terminal.start("bin/millrace run audit.yaml");
 
-            await().ignoreExceptions().untilAsserted(() -> assertThat(
-                            Sql.rows(target, "SELECT concat(id, old, n) AS text FROM stock ORDER BY id, valid_from"))
-                    .extracting(row -> row.get("text"))
-                    .containsExactly("1a", "1b", "1b1", "12", "2c"));
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(Sql.rows(
+                                    target, "SELECT concat(id, old, n) AS text FROM stock ORDER BY id, valid_from"))
+                            .extracting(row -> row.get("text"))
+                            .containsExactly("1a", "1b", "1b1", "12", "2c"));
         }
     }
 
@@ -199,9 +200,10 @@ class HistoryIT {
     }
 
     private void awaitTotals(String database, String... totals) {
-        await().ignoreExceptions().untilAsserted(() -> assertThat(
-                        Sql.rows("jdbc:sqlite:" + folder.resolve(database), "SELECT n FROM total ORDER BY n"))
-                .extracting(row -> row.get("n").toString())
-                .containsExactly(totals));
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                Sql.rows("jdbc:sqlite:" + folder.resolve(database), "SELECT n FROM total ORDER BY n"))
+                        .extracting(row -> row.get("n").toString())
+                        .containsExactly(totals));
     }
 }

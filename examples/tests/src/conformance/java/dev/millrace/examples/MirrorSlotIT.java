@@ -40,9 +40,10 @@ class MirrorSlotIT {
     }
 
     private void awaitOrders(int count) {
-        await().ignoreExceptions().untilAsserted(() -> assertThat(
-                        Sql.rows("jdbc:sqlite:" + folder.resolve("copy.db"), "SELECT * FROM orders"))
-                .hasSize(count));
+        await().ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(Sql.rows("jdbc:sqlite:" + folder.resolve("copy.db"), "SELECT * FROM orders"))
+                                .hasSize(count));
     }
 
     private static List<?> kept(PostgresSource server) {

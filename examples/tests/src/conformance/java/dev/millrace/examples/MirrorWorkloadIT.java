@@ -119,13 +119,12 @@ class MirrorWorkloadIT {
     @ParameterizedTest
     @MethodSource("databases")
     void a_database_stays_mirrored(Database database) throws Throwable {
-        SourceServer server =
-                switch (database) {
-                    case MARIADB -> BinlogSource.mariaDb(terminal);
-                    case MYSQL -> BinlogSource.mySql(terminal);
-                    case POSTGRES_15 -> new PostgresSource(terminal, PostgresSource.RELEASE_15);
-                    case POSTGRES_18 -> new PostgresSource(terminal, PostgresSource.RELEASE_18);
-                };
+        SourceServer server = switch (database) {
+            case MARIADB -> BinlogSource.mariaDb(terminal);
+            case MYSQL -> BinlogSource.mySql(terminal);
+            case POSTGRES_15 -> new PostgresSource(terminal, PostgresSource.RELEASE_15);
+            case POSTGRES_18 -> new PostgresSource(terminal, PostgresSource.RELEASE_18);
+        };
         run(server, 1, () -> {});
     }
 
@@ -145,8 +144,9 @@ class MirrorWorkloadIT {
             note("failover");
             servers.failOver(former -> {
                 former.useHandle(lost -> lost.execute("INSERT INTO customers VALUES (0, 0)"));
-                waiting().until(() -> !Sql.rows(target, "SELECT 1 FROM customers WHERE id = 0")
-                        .isEmpty());
+                waiting()
+                        .until(() -> !Sql.rows(target, "SELECT 1 FROM customers WHERE id = 0")
+                                .isEmpty());
             });
             work(STEPS_PER_ROUND / 2);
             firstLoggedTick = awaitEqual();
@@ -187,15 +187,19 @@ class MirrorWorkloadIT {
         work(STEPS_PER_ROUND / 6);
         waiting().until(nodes::haveStarted);
         work(STEPS_PER_ROUND / 2);
-        waiting().until(() -> !Sql.rows(
-                        target, "SELECT 1 FROM archive HAVING count(*) > " + Workload.ARCHIVE_ROWS * 0.99)
-                .isEmpty());
+        waiting()
+                .until(() -> !Sql.rows(
+                                target, "SELECT 1 FROM archive HAVING count(*) > " + Workload.ARCHIVE_ROWS * 0.99)
+                        .isEmpty());
     }
 
     private void killInLoad() throws IOException {
         String sent = "millrace_connector_records_total{connector=\"replica-shop\",task=\"0\"} ";
-        waiting().pollInterval(Duration.ofMillis(STEP_MS)).until(() -> nodes.series(sent).stream()
-                .anyMatch(line -> Double.parseDouble(line.substring(sent.length())) > Workload.ARCHIVE_ROWS / 10.0));
+        waiting()
+                .pollInterval(Duration.ofMillis(STEP_MS))
+                .until(() -> nodes.series(sent).stream()
+                        .anyMatch(line ->
+                                Double.parseDouble(line.substring(sent.length())) > Workload.ARCHIVE_ROWS / 10.0));
         note("kill in the first load, at " + nodes.series(sent));
         nodes.kill(random);
     }
@@ -264,8 +268,10 @@ class MirrorWorkloadIT {
                 Sql.rows(target, "SELECT " + columns + " FROM " + table)
                         .forEach(row -> surplus.merge(text(row), 1, Integer::sum));
                 surplus.values().removeIf(count -> count == 0);
-                assertThat(surplus.keySet().stream().sorted().limit(10).map(row -> "%+d: %.100s"
-                                .formatted(surplus.get(row), row)))
+                assertThat(surplus.keySet().stream()
+                                .sorted()
+                                .limit(10)
+                                .map(row -> "%+d: %.100s".formatted(surplus.get(row), row)))
                         .as(
                                 "seed %d: %d rows that the target's %s (%s) lacks or has too often",
                                 SEED, surplus.size(), table, columns)
@@ -300,8 +306,9 @@ class MirrorWorkloadIT {
         for (String table : workload.tables()) {
             String phase = "topic=\"shop.%s\",phase=\"%s\""
                     .formatted(table, table.equals(Workload.KEYLESS) ? "compared" : "following");
-            waiting().untilAsserted(() -> assertThat(String.join("\n", nodes.series("millrace_mirror_table_phase")))
-                    .contains(phase));
+            waiting()
+                    .untilAsserted(() -> assertThat(String.join("\n", nodes.series("millrace_mirror_table_phase")))
+                            .contains(phase));
         }
     }
 

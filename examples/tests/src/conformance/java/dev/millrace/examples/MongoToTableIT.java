@@ -68,10 +68,10 @@ class MongoToTableIT {
     }
 
     private void awaitNames(Command run, String... names) {
-        run.awaitResult(
-                () -> assertThatCode(() -> assertThat(Sql.rows(target(), "SELECT name FROM customers ORDER BY name"))
+        run.awaitResult(() -> assertThatCode(
+                        () -> assertThat(Sql.rows(target(), "SELECT name FROM customers ORDER BY name"))
                                 .extracting(row -> row.get("name").toString())
                                 .containsExactly(names))
-                        .doesNotThrowAnyException());
+                .doesNotThrowAnyException());
     }
 }

@@ -299,10 +299,11 @@ class RetentionIT {
     @Test
     @Order(Order.DEFAULT + 1)
     void a_stopped_job_keeps_its_offsets_and_says_when_they_are_gone() throws Exception {
-        await().atMost(Patience.LIMIT.plusMinutes(1)).until(() -> admin.listConsumerGroupOffsets("stranger")
-                .partitionsToOffsetAndMetadata()
-                .get()
-                .isEmpty());
+        await().atMost(Patience.LIMIT.plusMinutes(1))
+                .until(() -> admin.listConsumerGroupOffsets("stranger")
+                        .partitionsToOffsetAndMetadata()
+                        .get()
+                        .isEmpty());
         Files.writeString(folder.resolve("sales.csv"), "b\n", APPEND);
         millrace("resume till-sum");
 

@@ -111,9 +111,10 @@ final class TroubledPipeline implements AutoCloseable {
 
     long total() {
 
-        return Sql.on(target).withHandle(handle -> handle.select(named("SELECT sum(total) FROM @_sales"))
-                .mapTo(Long.class)
-                .one());
+        return Sql.on(target)
+                .withHandle(handle -> handle.select(named("SELECT sum(total) FROM @_sales"))
+                        .mapTo(Long.class)
+                        .one());
     }
 
     private TroubledPipeline execute(String url, String... statements) {

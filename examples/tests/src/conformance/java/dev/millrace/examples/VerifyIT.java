@@ -60,8 +60,9 @@ class VerifyIT {
 
             String found = terminal.run(1, "bin/millrace verify shop.yaml" + Terminal.FREE_PORTS);
 
-            damages.forEach((target, damage) -> damage.lines().forEach(line -> assertThat(found)
-                    .containsPattern("(?m)^shop-" + target.kind() + ": .*items.*: " + line + "$")));
+            damages.forEach((target, damage) -> damage.lines()
+                    .forEach(line -> assertThat(found)
+                            .containsPattern("(?m)^shop-" + target.kind() + ": .*items.*: " + line + "$")));
             assertThat(found).contains("shop has " + 5 * damages.size() + " differences");
             assertThat(terminal.run("bin/millrace verify shop.yaml --repair --yes" + Terminal.FREE_PORTS))
                     .contains("shop is repaired");

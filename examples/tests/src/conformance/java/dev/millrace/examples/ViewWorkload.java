@@ -69,14 +69,13 @@ final class ViewWorkload {
             int price = 1 + random.nextInt(99);
             String removal = "DELETE FROM items WHERE cart = %1$d;DELETE FROM carts WHERE id = %1$d";
             String item = ";INSERT INTO items SELECT %4$d, id, %3$d FROM carts WHERE id = %1$d";
-            String change =
-                    switch (random.nextInt(6)) {
-                        case 0 -> removal;
-                        case 1 -> removal + ";INSERT INTO carts VALUES (%1$d, %2$d, %3$d)" + item;
-                        case 2 -> "UPDATE carts SET client = %2$d WHERE id = %1$d";
-                        case 3 -> "UPDATE clients SET land = MOD(%3$d, 3) WHERE id = %2$d";
-                        default -> "UPDATE carts SET total = total + %3$d WHERE id = %1$d" + item;
-                    };
+            String change = switch (random.nextInt(6)) {
+                case 0 -> removal;
+                case 1 -> removal + ";INSERT INTO carts VALUES (%1$d, %2$d, %3$d)" + item;
+                case 2 -> "UPDATE carts SET client = %2$d WHERE id = %1$d";
+                case 3 -> "UPDATE clients SET land = MOD(%3$d, 3) WHERE id = %2$d";
+                default -> "UPDATE carts SET total = total + %3$d WHERE id = %1$d" + item;
+            };
             statements.addAll(
                     List.of(change.formatted(cart, client, price, ++lastItem).split(";")));
         }

@@ -42,10 +42,12 @@ class WebApiIT {
             assertThat(terminal.run(untilTaken)).contains("New events: 0");
             assertThat(terminal.run(post.replace("only-a-demo", "wrong"))).contains("missing or wrong");
             assertThat(terminal.run(post.replace("-ratings", "-tickets"))).contains("no such web hook");
-            await().ignoreExceptions().untilAsserted(() -> assertThat(Sql.rows(
-                            "jdbc:sqlite:" + folder.resolve("data/helpdesk/helpdesk.db"),
-                            "SELECT count(*) AS tickets, (SELECT sum(stars) FROM ratings) AS stars FROM tickets"))
-                    .containsExactly(Map.of("tickets", 25, "stars", 5)));
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(
+                                    Sql.rows(
+                                            "jdbc:sqlite:" + folder.resolve("data/helpdesk/helpdesk.db"),
+                                            "SELECT count(*) AS tickets, (SELECT sum(stars) FROM ratings) AS stars FROM tickets"))
+                            .containsExactly(Map.of("tickets", 25, "stars", 5)));
             assertHangsUpOnSlowSender(http);
         }
     }

@@ -133,10 +133,13 @@ class ProblemsTest {
 
     @Test
     void no_message_of_a_connector_has_a_setting_as_plain_words() {
-        assertThat(files("connectors", PLAIN_MESSAGE, call -> SETTING_AS_WORDS
-                        .matcher(call.group(1))
-                        .results()
-                        .anyMatch(name -> SETTINGS.contains(name.group()))))
+        assertThat(files(
+                        "connectors",
+                        PLAIN_MESSAGE,
+                        call -> SETTING_AS_WORDS
+                                .matcher(call.group(1))
+                                .results()
+                                .anyMatch(name -> SETTINGS.contains(name.group()))))
                 .as("use a template, as in Text.format")
                 .isEmpty();
     }

@@ -16,14 +16,13 @@ public final class Durations {
         if (!parts.matches()) {
             throw place.error("is no " + noun + ": write a whole number with ms, s, m, h or d, such as 30s");
         }
-        TimeUnit unit =
-                switch (parts.group(2)) {
-                    case "ms" -> TimeUnit.MILLISECONDS;
-                    case "s" -> TimeUnit.SECONDS;
-                    case "h" -> TimeUnit.HOURS;
-                    case "d" -> TimeUnit.DAYS;
-                    default -> TimeUnit.MINUTES;
-                };
+        TimeUnit unit = switch (parts.group(2)) {
+            case "ms" -> TimeUnit.MILLISECONDS;
+            case "s" -> TimeUnit.SECONDS;
+            case "h" -> TimeUnit.HOURS;
+            case "d" -> TimeUnit.DAYS;
+            default -> TimeUnit.MINUTES;
+        };
         return unit.toMillis(Long.parseLong(parts.group(1)));
     }
 }

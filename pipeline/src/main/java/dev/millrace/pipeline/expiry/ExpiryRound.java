@@ -106,8 +106,9 @@ record ExpiryRound(
                         partitions.stream().collect(Collectors.toMap(partition -> partition, which)),
                         new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
         return answers(partitions.stream()
-                .collect(Collectors.toMap(partition -> partition, partition -> result.partitionResult(partition)
-                        .thenApply(found -> found.offset()))));
+                .collect(Collectors.toMap(
+                        partition -> partition,
+                        partition -> result.partitionResult(partition).thenApply(found -> found.offset()))));
     }
 
     private Readers readers() {

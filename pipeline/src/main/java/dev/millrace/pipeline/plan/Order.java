@@ -117,8 +117,8 @@ final class Order {
                 set(name, JobConfig.INPUT_FINITE, "true");
             }
         });
-        followed.forEach(
-                name -> set(name, AbstractJobConnector.INPUT_FROM, String.join(",", await(name, upstreamOf(name)))));
+        followed.forEach(name ->
+                set(name, AbstractJobConnector.INPUT_FROM, String.join(",", await(name, upstreamOf(name)))));
     }
 
     private Set<String> upstreamOf(String job) {

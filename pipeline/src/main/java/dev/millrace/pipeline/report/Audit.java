@@ -30,8 +30,9 @@ public record Audit(Progress progress) {
     public List<Finding> all(End end, Predicate<String> compacted) {
         List<Finding> findings = new ArrayList<>(missingTopics(end.topics(), List.of()));
         findings.addAll(balance(end.counted(), new Books(compacted)));
-        progress.graph().of(Account.Kind.SOURCE).forEach(source -> unreached(source)
-                .ifPresent(findings::add));
+        progress.graph()
+                .of(Account.Kind.SOURCE)
+                .forEach(source -> unreached(source).ifPresent(findings::add));
         for (Part job : progress.graph().of(Account.Kind.JOB)) {
             Books.checkWindows(job.name(), progress.droppedAfterEnd(job.connector()))
                     .ifPresent(findings::add);

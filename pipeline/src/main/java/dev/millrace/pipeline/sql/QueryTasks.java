@@ -84,9 +84,10 @@ public final class QueryTasks {
         for (SubTopology sub : plan.subTopologies()) {
             Set<String> read = sub.sourceTopics().stream().map(topics::physical).collect(Collectors.toSet());
             Map<Integer, Map<TopicPartition, @Nullable OffsetAndMetadata>> byTask = new TreeMap<>();
-            all.stream().filter(each -> read.contains(each.topic())).forEach(each -> byTask.computeIfAbsent(
-                            each.partition(), absent -> new HashMap<>())
-                    .put(each, null));
+            all.stream()
+                    .filter(each -> read.contains(each.topic()))
+                    .forEach(each -> byTask.computeIfAbsent(each.partition(), absent -> new HashMap<>())
+                            .put(each, null));
             byTask.forEach((number, offsets) -> {
                 var setup = new TaskSetup(
                         new TaskId(sub.id(), number),

@@ -35,10 +35,11 @@ public final class RegisteredTopics {
     /** Returns none if the registry has no schema of the topic's values. */
     public static Optional<DescribedTopic> describe(String topic, RegistryConfig config) {
         Registry registry = config.registry();
-        return columns(topic, config, registry, false).map(columns -> columns(topic, config, registry, true)
-                .map(key -> DescribedTopic.withKey(
-                        topic, columns, key.stream().map(Column::name).toList()))
-                .orElse(new DescribedTopic(topic, columns, null)));
+        return columns(topic, config, registry, false)
+                .map(columns -> columns(topic, config, registry, true)
+                        .map(key -> DescribedTopic.withKey(
+                                topic, columns, key.stream().map(Column::name).toList()))
+                        .orElse(new DescribedTopic(topic, columns, null)));
     }
 
     private static Optional<List<Column>> columns(

@@ -24,9 +24,10 @@ public final class ViewInputs {
 
     private static Map<String, List<String>> read(Map<String, String> config) {
         Map<String, List<String>> inputs = new LinkedHashMap<>();
-        StoredQuery.in(config).ifPresent(query -> tablesOf(config, PlanJson.read(query.json()))
-                .forEach((view, tables) ->
-                        inputs.put(view, tables.stream().map(Table::topic).toList())));
+        StoredQuery.in(config)
+                .ifPresent(query -> tablesOf(config, PlanJson.read(query.json()))
+                        .forEach((view, tables) -> inputs.put(
+                                view, tables.stream().map(Table::topic).toList())));
         return Collections.unmodifiableMap(inputs);
     }
 

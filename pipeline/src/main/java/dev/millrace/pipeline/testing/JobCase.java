@@ -114,9 +114,10 @@ record JobCase(
             }
             return records;
         }
-        input.map().forEach((topic, list) -> list.list()
-                .forEach(record ->
-                        records.add(new Input(checked.apply(topic, list), record.where(), record.map(PARTS)))));
+        input.map()
+                .forEach((topic, list) -> list.list()
+                        .forEach(record ->
+                                records.add(new Input(checked.apply(topic, list), record.where(), record.map(PARTS)))));
         return records;
     }
 

@@ -105,11 +105,13 @@ final class JobTester {
         Map<String, List<JsonNode>> written = new HashMap<>();
         List<String> differences = new ArrayList<>();
         for (ExpectedTopic expected : test.expected()) {
-            List<JsonNode> records = written.computeIfAbsent(expected.topic(), topic -> driver.read(topic).stream()
-                    .filter(record ->
-                            record.value() != null || record.headers().lastHeader(TableDescription.HEADER) == null)
-                    .map(record -> decoder.decode(topic, record))
-                    .toList());
+            List<JsonNode> records = written.computeIfAbsent(
+                    expected.topic(),
+                    topic -> driver.read(topic).stream()
+                            .filter(record -> record.value() != null
+                                    || record.headers().lastHeader(TableDescription.HEADER) == null)
+                            .map(record -> decoder.decode(topic, record))
+                            .toList());
             // A misspelt topic would pass as an empty one.
             if (records.isEmpty() && !outputs.contains(expected.topic())) {
                 throw expected.place()

@@ -18,8 +18,9 @@ final class Judge {
     Judge(Collection<Stage> all, long nowMs) {
         this.nowMs = nowMs;
         for (Stage stage : all) {
-            stage.outputs().forEach(topic -> writers.computeIfAbsent(topic, first -> new ArrayList<>())
-                    .add(stage));
+            stage.outputs()
+                    .forEach(topic -> writers.computeIfAbsent(topic, first -> new ArrayList<>())
+                            .add(stage));
         }
     }
 

@@ -188,9 +188,13 @@ final class Faults {
     }
 
     private void arm(Kind kind, Moment moment, LongSupplier durationMs) {
-        world.events().arm(moment, () -> world.machines().stream()
-                .filter(machine -> machine.process().equals(SimulatedProcess.current()))
-                .forEach(machine -> strike(kind, machine, " " + words(moment), durationMs.getAsLong())));
+        world.events()
+                .arm(
+                        moment,
+                        () -> world.machines().stream()
+                                .filter(machine -> machine.process().equals(SimulatedProcess.current()))
+                                .forEach(
+                                        machine -> strike(kind, machine, " " + words(moment), durationMs.getAsLong())));
     }
 
     private static String words(Enum<?> constant) {

@@ -42,10 +42,11 @@ class PipelineSimulationTest {
 
     @Test
     void a_seed_gives_the_same_trace_twice() {
-        seeds().limit(REPEATED_SEEDS).mapToObj(Run::new).forEach(run -> assertThat(
-                        PipelineSimulation.INTACT.run(run).fingerprint())
-                .as("the trace of seed " + run.seed())
-                .isEqualTo(PipelineSimulation.INTACT.run(run).fingerprint()));
+        seeds().limit(REPEATED_SEEDS)
+                .mapToObj(Run::new)
+                .forEach(run -> assertThat(PipelineSimulation.INTACT.run(run).fingerprint())
+                        .as("the trace of seed " + run.seed())
+                        .isEqualTo(PipelineSimulation.INTACT.run(run).fingerprint()));
     }
 
     @AfterAll

@@ -212,12 +212,14 @@ class JobCodeTest {
         write("src/Sales.java", "import bank.Rates;\nclass Sales {\n" + "{ unknown(); }\n".repeat(7) + "}");
 
         assertThatThrownBy(() -> code("src/Sales.java", null))
-                .isInstanceOfSatisfying(PipelineException.class, failure -> assertThat(failure.lines())
-                        .hasSize(6)
-                        .startsWith(
-                                "src/Sales.java:1: package bank does not exist: correct the name, or add its jar to classpath:",
-                                "src/Sales.java:3: cannot find symbol; symbol: method unknown(); location: class Sales")
-                        .endsWith("and 3 more errors"));
+                .isInstanceOfSatisfying(
+                        PipelineException.class,
+                        failure -> assertThat(failure.lines())
+                                .hasSize(6)
+                                .startsWith(
+                                        "src/Sales.java:1: package bank does not exist: correct the name, or add its jar to classpath:",
+                                        "src/Sales.java:3: cannot find symbol; symbol: method unknown(); location: class Sales")
+                                .endsWith("and 3 more errors"));
     }
 
     @Test

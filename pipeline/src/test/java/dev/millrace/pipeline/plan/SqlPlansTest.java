@@ -542,11 +542,13 @@ class SqlPlansTest {
                 CREATE VIEW f AS SELECT lower(amount) FROM e;""");
 
         assertThatThrownBy(() -> plan("jobs: {q: {sql: v.sql}}"))
-                .isInstanceOfSatisfying(PipelineException.class, e -> assertThat(e.lines())
-                        .satisfiesExactly(
-                                line -> assertThat(line).contains("v.sql:1: jobs.q: no column 'amuont'"),
-                                line -> assertThat(line).contains("v.sql:2: jobs.q: the query ends too early"),
-                                line -> assertThat(line).contains("v.sql:6: jobs.q: lower does not take")));
+                .isInstanceOfSatisfying(
+                        PipelineException.class,
+                        e -> assertThat(e.lines())
+                                .satisfiesExactly(
+                                        line -> assertThat(line).contains("v.sql:1: jobs.q: no column 'amuont'"),
+                                        line -> assertThat(line).contains("v.sql:2: jobs.q: the query ends too early"),
+                                        line -> assertThat(line).contains("v.sql:6: jobs.q: lower does not take")));
     }
 
     @ParameterizedTest

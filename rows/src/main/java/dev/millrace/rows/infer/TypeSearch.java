@@ -189,8 +189,9 @@ public final class TypeSearch {
         if (type.hasDecimalComma()) {
             // Digits with only points or blanks between them may be addresses or phone numbers. 1,234 has two meanings.
             return areWhole
-                    || readings.stream().anyMatch(other -> String.valueOf(other.notation.format())
-                            .startsWith("."));
+                    || readings.stream()
+                            .anyMatch(other ->
+                                    String.valueOf(other.notation.format()).startsWith("."));
         } else if (mode == Mode.PLAIN) {
             // Long numbers of one length are names of things, such as phone numbers.
             return isNamedAsCode || (areWhole && length >= CODE_LENGTH_MIN);
@@ -201,7 +202,8 @@ public final class TypeSearch {
     }
 
     public static boolean isNameOfCode(String column) {
-        return BETWEEN_WORDS.splitAsStream(column).anyMatch(word -> CODES.matcher(word.toLowerCase(Locale.ROOT))
-                .matches());
+        return BETWEEN_WORDS
+                .splitAsStream(column)
+                .anyMatch(word -> CODES.matcher(word.toLowerCase(Locale.ROOT)).matches());
     }
 }

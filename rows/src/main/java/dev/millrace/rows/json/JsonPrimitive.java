@@ -117,14 +117,13 @@ public enum JsonPrimitive implements JsonDecoder, JsonEncoder {
 
     /** Returns the failure for a current token that does not fit the schema's type. */
     public static ValueException mismatch(JsonParser json, String type) {
-        String found =
-                switch (json.currentToken()) {
-                    case START_OBJECT -> "an object";
-                    case START_ARRAY -> "an array";
-                    case VALUE_STRING -> "a string";
-                    case VALUE_TRUE, VALUE_FALSE -> "a boolean";
-                    default -> "a number";
-                };
+        String found = switch (json.currentToken()) {
+            case START_OBJECT -> "an object";
+            case START_ARRAY -> "an array";
+            case VALUE_STRING -> "a string";
+            case VALUE_TRUE, VALUE_FALSE -> "a boolean";
+            default -> "a number";
+        };
         return unfit("is " + found + ", but its type is " + type);
     }
 

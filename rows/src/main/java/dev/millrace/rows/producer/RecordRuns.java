@@ -70,10 +70,11 @@ public final class RecordRuns {
     private static ProducerRecord<byte[], byte[]> withOwnHeaders(ProducerRecord<byte[], byte[]> record) {
         var copy = new ProducerRecord<>(
                 record.topic(), record.partition(), record.timestamp(), record.key(), record.value());
-        record.headers().forEach(header -> copy.headers()
-                .add(
-                        header.key(),
-                        header.value() == null ? null : header.value().clone()));
+        record.headers()
+                .forEach(header -> copy.headers()
+                        .add(
+                                header.key(),
+                                header.value() == null ? null : header.value().clone()));
         return copy;
     }
 

@@ -51,11 +51,12 @@ class ManualTest {
                     .toList();
 
             assertThat(pages).contains("index.html", "guide/start.html", "design/index.html", "changelog.html");
-            assertThat(pages).allSatisfy(page -> assertThat(
-                            matches("<(?!a href=\"http)[^>]* (?:href|src)=\"([^\"]*)\"", text(SITE.get(page))))
-                    .as(page)
-                    .isNotEmpty()
-                    .allMatch(link -> resolves(page, link)));
+            assertThat(pages)
+                    .allSatisfy(page -> assertThat(
+                                    matches("<(?!a href=\"http)[^>]* (?:href|src)=\"([^\"]*)\"", text(SITE.get(page))))
+                            .as(page)
+                            .isNotEmpty()
+                            .allMatch(link -> resolves(page, link)));
         }
 
         @Test

@@ -232,9 +232,9 @@ class KilledRankingTest {
                         .thenComparing(Row::customer)
                         .thenComparingLong(Row::startMs))
                 .toList();
-        List<Function<Row, Object>> groupings =
-                List.of(row -> new Market(row.total().country(), row.startMs()), row -> row.total()
-                        .league());
+        List<Function<Row, Object>> groupings = List.of(
+                row -> new Market(row.total().country(), row.startMs()),
+                row -> row.total().league());
         for (Function<Row, Object> grouping : groupings) {
             bestFirst.stream().collect(groupingBy(grouping)).forEach((group, sorted) -> {
                 for (int rank = 1; rank <= Math.min(BestCustomers.SIZE, sorted.size()); rank++) {

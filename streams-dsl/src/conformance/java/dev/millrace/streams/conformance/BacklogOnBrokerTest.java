@@ -100,8 +100,9 @@ class BacklogOnBrokerTest {
             }
             producer.flush();
             Awaitility.await().until(() -> running.metrics().processed() > 0);
-            Awaitility.await().during(Duration.ofSeconds(1)).until(() -> cluster.readCommitted(out)
-                    .isEmpty());
+            Awaitility.await()
+                    .during(Duration.ofSeconds(1))
+                    .until(() -> cluster.readCommitted(out).isEmpty());
 
             paused.close();
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(running::drained);

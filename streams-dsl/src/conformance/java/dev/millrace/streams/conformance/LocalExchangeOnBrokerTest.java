@@ -86,8 +86,9 @@ class LocalExchangeOnBrokerTest {
             }
             var counts = new HashMap<String, Long>();
             cluster.readCommitted(out).forEach(record -> counts.put(record.key(), record.value()));
-            assertThat(counts).hasSize(KEYS).allSatisfy((key, count) -> assertThat(count)
-                    .isEqualTo(next / KEYS));
+            assertThat(counts)
+                    .hasSize(KEYS)
+                    .allSatisfy((key, count) -> assertThat(count).isEqualTo(next / KEYS));
         }
     }
 }

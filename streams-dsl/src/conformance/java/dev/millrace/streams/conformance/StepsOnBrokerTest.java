@@ -80,9 +80,10 @@ class StepsOnBrokerTest {
         assertThat(positions.results)
                 .allSatisfy(result -> assertThat(rowsOf(result, records)).isEqualTo(expected.get(result.input())));
         if (guarantee.equals("exactly_once_v2")) {
-            assertThat(records).allSatisfy(record -> assertThat(expected.values())
-                    .extracting(rows -> rows.getOrDefault(record.key(), 0L))
-                    .contains(record.value()));
+            assertThat(records)
+                    .allSatisfy(record -> assertThat(expected.values())
+                            .extracting(rows -> rows.getOrDefault(record.key(), 0L))
+                            .contains(record.value()));
         }
     }
 

@@ -36,9 +36,10 @@ final class PlanDescription {
             text.append("  Sub-topology: ")
                     .append(sub.id())
                     .append(global ? " for global store (will not generate tasks)\n" : "\n");
-            sub.nodes().stream().sorted(description.biggestFirst).forEach(node -> text.append("    ")
-                    .append(description.node(node))
-                    .append('\n'));
+            sub.nodes().stream()
+                    .sorted(description.biggestFirst)
+                    .forEach(node ->
+                            text.append("    ").append(description.node(node)).append('\n'));
             text.append(global ? "" : "\n");
         }
         return text.toString();

@@ -95,8 +95,9 @@ public record TopicFlow(Map<String, Feed> feeds, Set<Holder> holders) {
 
     /** Returns whether the results of an operator that holds them back go to a topic of this flow. */
     public boolean isFedBy(String holder) {
-        return feeds.values().stream().flatMap(feed -> feed.holders().stream()).anyMatch(each -> each.name()
-                .equals(holder));
+        return feeds.values().stream()
+                .flatMap(feed -> feed.holders().stream())
+                .anyMatch(each -> each.name().equals(holder));
     }
 
     /** Returns the flow between some of the topics, as if no operator held results back. */

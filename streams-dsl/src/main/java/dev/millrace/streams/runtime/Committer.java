@@ -111,13 +111,12 @@ final class Committer {
     }
 
     long untilDueMs() {
-        long pacedMs =
-                switch (pace) {
-                    case USUAL -> intervalMs;
-                    case WITHIN_STEP -> WITHIN_STEP_INTERVAL_MS;
-                    case BETWEEN_STEPS ->
-                        engine.settings.exactlyOnce() ? intervalMs : Math.min(intervalMs, BETWEEN_STEPS_INTERVAL_MS);
-                };
+        long pacedMs = switch (pace) {
+            case USUAL -> intervalMs;
+            case WITHIN_STEP -> WITHIN_STEP_INTERVAL_MS;
+            case BETWEEN_STEPS ->
+                engine.settings.exactlyOnce() ? intervalMs : Math.min(intervalMs, BETWEEN_STEPS_INTERVAL_MS);
+        };
         return Math.max(0, Math.max(pacedMs, putOffMs) - (clock.nowMs() - committedAtMs));
     }
 

@@ -70,8 +70,9 @@ final class PlainInputGate {
     /** Returns null until the consumer knows them all. */
     private @Nullable Map<TopicPartition, Long> presentEnds() {
         var ends = new HashMap<TopicPartition, Long>();
-        Stream.concat(stepped.keySet().stream(), plain.stream()).forEach(each -> consumer.currentLag(each)
-                .ifPresent(lag -> ends.put(each, consumer.position(each) + Math.max(0, lag))));
+        Stream.concat(stepped.keySet().stream(), plain.stream())
+                .forEach(each -> consumer.currentLag(each)
+                        .ifPresent(lag -> ends.put(each, consumer.position(each) + Math.max(0, lag))));
         return ends.size() == stepped.size() + plain.size() ? ends : null;
     }
 }

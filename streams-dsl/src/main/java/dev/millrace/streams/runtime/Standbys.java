@@ -178,9 +178,11 @@ final class Standbys implements AutoCloseable {
         checkpointDueMs = nowMs + engine.stateSettings.checkpointIntervalMs();
         for (StandbyTask standby : List.copyOf(open.values())) {
             if (standby.hasCaughtUp(nowMs)) {
-                attempt(standby, () -> standby.loggedTables()
-                        .filter(table -> table.tail() >= LocalTables.BUSY_TAIL_MIN && !table.rows.isWriting())
-                        .forEach(table -> table.checkpointRestored(System.currentTimeMillis())));
+                attempt(
+                        standby,
+                        () -> standby.loggedTables()
+                                .filter(table -> table.tail() >= LocalTables.BUSY_TAIL_MIN && !table.rows.isWriting())
+                                .forEach(table -> table.checkpointRestored(System.currentTimeMillis())));
             }
         }
     }

@@ -48,9 +48,12 @@ final class Comparison {
 
     /** Asserts equal output, and returns the number of its records. */
     static int run(Operation root, int depth, Mode mode, long seed) {
-        return run(root, depth, mode, seed, (ours, theirs, run) -> assertThat(ours.toString())
-                .as(run)
-                .isEqualTo(theirs.toString()));
+        return run(
+                root,
+                depth,
+                mode,
+                seed,
+                (ours, theirs, run) -> assertThat(ours.toString()).as(run).isEqualTo(theirs.toString()));
     }
 
     /** Compares the output of one run with that of Kafka Streams. */

@@ -13,11 +13,17 @@ final class JoinOperations {
 
     static List<Operation> all() {
         return List.of(
-                Operation.stream("global join", in -> in.stream()
-                        .join(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
-                Operation.stream("global leftJoin", in -> in.stream()
-                        .leftJoin(
-                                in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combineWithKey)),
+                Operation.stream(
+                        "global join",
+                        in -> in.stream()
+                                .join(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
+                Operation.stream(
+                        "global leftJoin",
+                        in -> in.stream()
+                                .leftJoin(
+                                        in.sources.globalTable(in.topic()),
+                                        JoinOperations::rowKey,
+                                        Functions::combineWithKey)),
                 Operation.stream(
                         "stream join", in -> in.stream().join(in.stream(), Functions::combineWithKey, windows(in))),
                 Operation.stream(
@@ -40,8 +46,9 @@ final class JoinOperations {
                     return stream.join(stream.groupByKey().reduce(Functions::combine), Functions::combine);
                 }),
                 Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combineWithKey)),
-                Operation.stream("table leftJoin", in -> in.stream()
-                        .leftJoin(in.table(), Functions::combine, Joined.as(in.name()))));
+                Operation.stream(
+                        "table leftJoin",
+                        in -> in.stream().leftJoin(in.table(), Functions::combine, Joined.as(in.name()))));
     }
 
     /** One record may release results for the keys a, b and a. A cache sends these in the order of their first changes, and Kafka's of their last. */

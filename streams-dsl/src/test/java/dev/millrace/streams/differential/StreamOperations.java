@@ -24,10 +24,12 @@ final class StreamOperations {
                                 : in.stream().filterNot(Functions::passes)),
                 Operation.stream("mapValues", in -> in.stream().mapValues(Functions::changed)),
                 Operation.stream("selectKey", in -> in.stream().selectKey((key, value) -> Functions.keyOf(value))),
-                Operation.stream("flatMap", in -> in.stream()
-                        .flatMap((key, value) -> List.of(
-                                KeyValue.pair(key, value),
-                                KeyValue.pair(Functions.keyOf(value), Functions.changed(value))))),
+                Operation.stream(
+                        "flatMap",
+                        in -> in.stream()
+                                .flatMap((key, value) -> List.of(
+                                        KeyValue.pair(key, value),
+                                        KeyValue.pair(Functions.keyOf(value), Functions.changed(value))))),
                 Operation.stream("repartition", in -> in.stream().repartition()),
                 Operation.stream("merge", in -> in.stream().merge(in.stream())),
                 Operation.stream("split", StreamOperations::split),

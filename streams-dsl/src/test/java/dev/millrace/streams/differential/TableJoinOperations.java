@@ -23,34 +23,43 @@ final class TableJoinOperations {
         return List.of(
                 Operation.table("tables join", in -> in.table().join(in.table(), Functions::combine)),
                 Operation.table("tables leftJoin", in -> in.table().leftJoin(in.table(), Functions::combine)),
-                Operation.table("tables outerJoin", in -> in.table()
-                        .outerJoin(in.table(), Functions::combine, Named.as(in.name()))),
+                Operation.table(
+                        "tables outerJoin",
+                        in -> in.table().outerJoin(in.table(), Functions::combine, Named.as(in.name()))),
                 Operation.table("tables stored join", TableJoinOperations::storedJoin),
                 Operation.table("tables stored filter", in -> in.table().filterNot(Functions::passes, in.store())),
                 Operation.table("tables stored mapValues", in -> in.table().mapValues(Functions::changed, in.store())),
-                Operation.table("foreign-key join", in -> left(in, false)
-                        .join(in.table(), Functions::keyOf, Functions::combine)),
-                Operation.table("foreign-key leftJoin", in -> left(in, true)
-                        .leftJoin(
-                                in.table(),
-                                (key, value) -> Functions.keyOf(value + key.length()),
-                                Functions::combine,
-                                in.store())),
+                Operation.table(
+                        "foreign-key join",
+                        in -> left(in, false).join(in.table(), Functions::keyOf, Functions::combine)),
+                Operation.table(
+                        "foreign-key leftJoin",
+                        in -> left(in, true)
+                                .leftJoin(
+                                        in.table(),
+                                        (key, value) -> Functions.keyOf(value + key.length()),
+                                        Functions::combine,
+                                        in.store())),
                 Operation.table("foreign-key join with itself", in -> {
                     KTable<String, Integer> table = left(in, false);
                     return in.random.nextBoolean()
                             ? table.join(table, Functions::keyOf, Functions::combine)
                             : table.leftJoin(table, Functions::keyOf, Functions::combine);
                 }),
-                Operation.table("foreign-key stored join", in -> left(in, false)
-                        .join(in.table(), Functions::keyOf, Functions::combine, in.store())),
-                Operation.table("grouped table aggregate", in -> grouped(in)
-                        .aggregate(
-                                () -> null,
-                                (key, value, sum) -> Functions.combine(sum, value),
-                                (key, value, sum) -> value % 5 == 0 ? null : Functions.combine(value, sum))),
-                Operation.table("grouped table reduce", in -> grouped(in)
-                        .reduce(Functions::combine, (sum, value) -> Functions.combine(value, sum), in.store())),
+                Operation.table(
+                        "foreign-key stored join",
+                        in -> left(in, false).join(in.table(), Functions::keyOf, Functions::combine, in.store())),
+                Operation.table(
+                        "grouped table aggregate",
+                        in -> grouped(in)
+                                .aggregate(
+                                        () -> null,
+                                        (key, value, sum) -> Functions.combine(sum, value),
+                                        (key, value, sum) -> value % 5 == 0 ? null : Functions.combine(value, sum))),
+                Operation.table(
+                        "grouped table reduce",
+                        in -> grouped(in)
+                                .reduce(Functions::combine, (sum, value) -> Functions.combine(value, sum), in.store())),
                 Operation.stream(
                         "grouped table count",
                         in -> grouped(in).count().toStream().mapValues(count -> count.intValue())),

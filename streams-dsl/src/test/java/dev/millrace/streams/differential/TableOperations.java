@@ -14,10 +14,12 @@ final class TableOperations {
     static List<Operation> all() {
         return List.of(
                 Operation.table("toTable", in -> in.stream().toTable()),
-                Operation.table("toTable of bursts", in -> in.stream()
-                        .flatMapValues(
-                                value -> Arrays.asList(Functions.changed(value), value, Functions.changed(value)))
-                        .toTable()),
+                Operation.table(
+                        "toTable of bursts",
+                        in -> in.stream()
+                                .flatMapValues(value ->
+                                        Arrays.asList(Functions.changed(value), value, Functions.changed(value)))
+                                .toTable()),
                 Operation.table("named toTable", in -> in.stream().toTable(in.store())),
                 Operation.table(
                         "table filter",
@@ -29,9 +31,11 @@ final class TableOperations {
                         in -> in.random.nextBoolean()
                                 ? in.table().mapValues(Functions::changed)
                                 : in.table().mapValues((key, value) -> value + key.length())),
-                Operation.table("aggregate", in -> in.stream()
-                        .groupByKey()
-                        .aggregate(() -> null, (key, value, sum) -> Functions.combine(sum, value), in.store())),
+                Operation.table(
+                        "aggregate",
+                        in -> in.stream()
+                                .groupByKey()
+                                .aggregate(() -> null, (key, value, sum) -> Functions.combine(sum, value), in.store())),
                 Operation.stream(
                         "count",
                         in -> in.stream().groupByKey().count().toStream().mapValues(count -> count.intValue())),
@@ -43,8 +47,10 @@ final class TableOperations {
                             .filter((key, count) -> count % 3 != rejected)
                             .mapValues(count -> count.intValue());
                 }),
-                Operation.table("reduce", in -> in.stream()
-                        .groupBy((key, value) -> Functions.keyOf(value))
-                        .reduce(Functions::combine)));
+                Operation.table(
+                        "reduce",
+                        in -> in.stream()
+                                .groupBy((key, value) -> Functions.keyOf(value))
+                                .reduce(Functions::combine)));
     }
 }

@@ -47,18 +47,22 @@ final class WindowOperations {
                                 .reduce(Functions::combine, Materialized.with(Serdes.String(), null))
                                 .filter((window, value) -> Functions.passes(window.key(), value))
                                 .suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded())))),
-                Operation.table("regrouped windows", in -> hopping(in)
-                        .reduce(Functions::combine)
-                        .groupBy((window, value) -> KeyValue.pair(window.key(), value))
-                        .reduce(Integer::sum, (sum, value) -> sum - value)),
+                Operation.table(
+                        "regrouped windows",
+                        in -> hopping(in)
+                                .reduce(Functions::combine)
+                                .groupBy((window, value) -> KeyValue.pair(window.key(), value))
+                                .reduce(Integer::sum, (sum, value) -> sum - value)),
                 Operation.stream("joined windows", WindowOperations::joined),
                 Operation.stream("joined sessions", WindowOperations::joinedSessions),
-                Operation.stream("lookup of a suppressed table", in -> in.stream()
-                        .leftJoin(
-                                in.table()
-                                        .suppress(
-                                                Suppressed.untilTimeLimit(in.duration(0, 8), BufferConfig.unbounded())),
-                                Functions::combine)),
+                Operation.stream(
+                        "lookup of a suppressed table",
+                        in -> in.stream()
+                                .leftJoin(
+                                        in.table()
+                                                .suppress(Suppressed.untilTimeLimit(
+                                                        in.duration(0, 8), BufferConfig.unbounded())),
+                                        Functions::combine)),
                 Operation.stream(
                         "sliding windows",
                         in -> flatten(sliding(in)

@@ -88,8 +88,8 @@ class TopologyChangeTest {
     @Test
     void a_count_by_another_key_continues_nothing() {
         List<TopicRole> before = roles(builder -> count(builder.stream("in"), "out"));
-        assertThat(topics(
-                        change(before, builder -> count(builder.stream("in").selectKey((key, value) -> value), "out"))))
+        assertThat(topics(change(
+                        before, builder -> count(builder.stream("in").selectKey((key, value) -> value), "out"))))
                 .doesNotContainAnyElementsOf(topics(before));
     }
 

@@ -97,11 +97,12 @@ final class SimulatedGroup {
     /** Returns each instance with each task whose state it has. */
     private Set<String> warmCopies() {
         var warm = new HashSet<String>();
-        members.values().forEach(member -> member.open().forEach((task, state) -> {
-            if (state.lag() == 0) {
-                warm.add(member.instance() + task);
-            }
-        }));
+        members.values()
+                .forEach(member -> member.open().forEach((task, state) -> {
+                    if (state.lag() == 0) {
+                        warm.add(member.instance() + task);
+                    }
+                }));
         return warm;
     }
 

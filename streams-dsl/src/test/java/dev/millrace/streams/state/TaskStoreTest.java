@@ -178,8 +178,9 @@ class TaskStoreTest {
             store.expire(windows, 2 * MINUTE - 1);
             assertThat(changelog).isEmpty();
             store.expire(windows, 2 * MINUTE);
-            assertThat(changelog).hasSize(2).allSatisfy(logged -> assertThat(logged.value())
-                    .isNull());
+            assertThat(changelog)
+                    .hasSize(2)
+                    .allSatisfy(logged -> assertThat(logged.value()).isNull());
             assertThat(store.size()).isEqualTo(1);
             assertThat(store.find("a", MINUTE)).isNotNull();
         }

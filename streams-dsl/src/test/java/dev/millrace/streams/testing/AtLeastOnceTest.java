@@ -87,10 +87,12 @@ class AtLeastOnceTest {
                         in -> byWindow(tumbling(in)
                                 .reduce(AtLeastOnceTest::concat)
                                 .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())))),
-                new Case("suppress until a limit", in -> in.groupByKey()
-                        .reduce(AtLeastOnceTest::concat)
-                        .suppress(Suppressed.untilTimeLimit(SPAN, Suppressed.BufferConfig.unbounded()))
-                        .toStream()),
+                new Case(
+                        "suppress until a limit",
+                        in -> in.groupByKey()
+                                .reduce(AtLeastOnceTest::concat)
+                                .suppress(Suppressed.untilTimeLimit(SPAN, Suppressed.BufferConfig.unbounded()))
+                                .toStream()),
                 new Case(
                         "sessions",
                         in -> byWindow(in.groupByKey()

@@ -173,10 +173,13 @@ class BacklogTest {
                                 .groupBy((key, ids) -> "all")
                                 .windowedBy(
                                         TimeWindows.ofSizeAndGrace(SPAN.multipliedBy(3), SPAN.multipliedBy(100)))))),
-                new Case("deduplicate", false, builder -> input(builder, "in")
-                        .mapValues(id -> id.equals(LAST) ? id : "triple " + Integer.parseInt(id) / 3)
-                        .selectKey((key, triple) -> triple)
-                        .deduplicate(SPAN)));
+                new Case(
+                        "deduplicate",
+                        false,
+                        builder -> input(builder, "in")
+                                .mapValues(id -> id.equals(LAST) ? id : "triple " + Integer.parseInt(id) / 3)
+                                .selectKey((key, triple) -> triple)
+                                .deduplicate(SPAN)));
     }
 
     @ParameterizedTest

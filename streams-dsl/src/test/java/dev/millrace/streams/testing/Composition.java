@@ -135,12 +135,11 @@ final class Composition {
         ModelTable right = any(partners);
         JoinType type = any(List.of(JoinType.values()));
         Materialized<Object, Integer> store = random.nextInt(4) == 0 ? store() : null;
-        KTable<Object, Integer> joined =
-                switch (type) {
-                    case INNER -> left.table().join(right.table(), Composition::combine, (Named) null, store);
-                    case LEFT -> left.table().leftJoin(right.table(), Composition::combine, (Named) null, store);
-                    case OUTER -> left.table().outerJoin(right.table(), Composition::combine, null, store);
-                };
+        KTable<Object, Integer> joined = switch (type) {
+            case INNER -> left.table().join(right.table(), Composition::combine, (Named) null, store);
+            case LEFT -> left.table().leftJoin(right.table(), Composition::combine, (Named) null, store);
+            case OUTER -> left.table().outerJoin(right.table(), Composition::combine, null, store);
+        };
         add(
                 (store == null ? "" : "stored ") + type + " " + left.name() + " " + right.name(),
                 joined,
@@ -349,12 +348,11 @@ final class Composition {
     }
 
     private static Integer joined(JoinType type, Integer left, Integer right) {
-        boolean present =
-                switch (type) {
-                    case INNER -> left != null && right != null;
-                    case LEFT -> left != null;
-                    case OUTER -> left != null || right != null;
-                };
+        boolean present = switch (type) {
+            case INNER -> left != null && right != null;
+            case LEFT -> left != null;
+            case OUTER -> left != null || right != null;
+        };
         return present ? combine(left, right) : null;
     }
 

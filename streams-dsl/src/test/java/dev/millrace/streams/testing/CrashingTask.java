@@ -78,8 +78,10 @@ final class CrashingTask implements RecordCollector {
             }
             return true;
         } catch (Crash crash) {
-            unacknowledged.values().forEach(records -> records.subList(0, random.nextInt(records.size() + 1))
-                    .forEach(Runnable::run));
+            unacknowledged
+                    .values()
+                    .forEach(records -> records.subList(0, random.nextInt(records.size() + 1))
+                            .forEach(Runnable::run));
             unacknowledged.clear();
             task.close();
             task.open();

@@ -52,16 +52,14 @@ public final class CountingProcess {
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.startsWith(SETTING))
                 .forEach(name -> config.put(name.substring(SETTING.length()), System.getProperty(name)));
-        Supplier<String> status =
-                switch (Engine.valueOf(arguments[0])) {
-                    case OWN_DSL -> startOwn(arguments[2], arguments[3], config);
-                    case KAFKA_TOPOLOGY -> start(new MillraceStreams(topology(arguments[2], arguments[3]), config));
-                    case KAFKA_STREAMS -> {
-                        config.putIfAbsent(
-                                "group.instance.id", "only"); // Or it would first wait 45 s for the dead member.
-                        yield start(new KafkaStreams(topology(arguments[2], arguments[3]), config));
-                    }
-                };
+        Supplier<String> status = switch (Engine.valueOf(arguments[0])) {
+            case OWN_DSL -> startOwn(arguments[2], arguments[3], config);
+            case KAFKA_TOPOLOGY -> start(new MillraceStreams(topology(arguments[2], arguments[3]), config));
+            case KAFKA_STREAMS -> {
+                config.putIfAbsent("group.instance.id", "only"); // Or it would first wait 45 s for the dead member.
+                yield start(new KafkaStreams(topology(arguments[2], arguments[3]), config));
+            }
+        };
         // Ends with the benchmark's process.
         while (System.in.read() >= 0) {
             Files.writeString(Path.of(arguments[4], STATUS), status.get());

@@ -35,8 +35,10 @@ class CautiousStickyAssignorTest {
     void assigns_nothing_when_no_member_has_topics() {
         Map<String, Assignment> assignments = assign(new CautiousStickyAssignor(), List.of(), List.of());
 
-        assertThat(assignments).hasSize(2).allSatisfy((memberId, assignment) -> assertThat(assignment.partitions())
-                .isEmpty());
+        assertThat(assignments)
+                .hasSize(2)
+                .allSatisfy((memberId, assignment) ->
+                        assertThat(assignment.partitions()).isEmpty());
     }
 
     /** If this fails, Kafka's own assignor is fixed and {@link CautiousStickyAssignor} can be removed. */

@@ -415,8 +415,9 @@ class HostileClientsTest {
 
                 assertThat(awaitClose(socket)).isEmpty();
             }
-            Awaitility.await().untilAsserted(() -> assertThat(linesWith("Connection closed", broker))
-                    .isBetween(1L, 100L));
+            Awaitility.await()
+                    .untilAsserted(() ->
+                            assertThat(linesWith("Connection closed", broker)).isBetween(1L, 100L));
             List<SocketChannel> channels = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 SocketChannel channel =

@@ -93,11 +93,12 @@ class KafkaReplacementTest {
                         .alterPartitionReassignments(Map.of(new TopicPartition(MixedCluster.TOPIC, 0), target))
                         .all()
                         .get();
-                await().atMost(MixedCluster.PATIENCE).until(() -> cluster.admin
-                        .listPartitionReassignments()
-                        .reassignments()
-                        .get()
-                        .isEmpty());
+                await().atMost(MixedCluster.PATIENCE)
+                        .until(() -> cluster.admin
+                                .listPartitionReassignments()
+                                .reassignments()
+                                .get()
+                                .isEmpty());
                 cluster.awaitInSync();
                 clients.awaitProgress();
                 assertThat(clients.verify()).isPositive();
@@ -108,10 +109,15 @@ class KafkaReplacementTest {
     private void replace(Product first, Product second, boolean staticVoters) throws Exception {
         try (var cluster = new MixedCluster(folder, staticVoters)) {
             cluster.found(first);
-            replace(cluster, cluster.clientOf("shop"), first, second, (product, id) -> cluster.admin
-                    .createTopics(List.of(new NewTopic(product + "-" + id, 1, (short) 3)))
-                    .all()
-                    .get());
+            replace(
+                    cluster,
+                    cluster.clientOf("shop"),
+                    first,
+                    second,
+                    (product, id) -> cluster.admin
+                            .createTopics(List.of(new NewTopic(product + "-" + id, 1, (short) 3)))
+                            .all()
+                            .get());
         }
     }
 

@@ -178,15 +178,14 @@ final class MixedCluster implements AutoCloseable {
 
     private Process launch(int id, Product product, String mainClass, List<String> arguments) throws IOException {
 
-        String classPath =
-                switch (product) {
-                    case KAFKA -> jarsIn("kafka.libs");
-                    case MILLRACE -> System.getProperty("java.class.path");
-                    case RELEASED ->
-                        jarsIn("released.libs")
-                                + File.pathSeparator
-                                + Path.of("target/test-classes").toAbsolutePath();
-                };
+        String classPath = switch (product) {
+            case KAFKA -> jarsIn("kafka.libs");
+            case MILLRACE -> System.getProperty("java.class.path");
+            case RELEASED ->
+                jarsIn("released.libs")
+                        + File.pathSeparator
+                        + Path.of("target/test-classes").toAbsolutePath();
+        };
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
@@ -222,8 +221,9 @@ final class MixedCluster implements AutoCloseable {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
-                .failFast("A node has ended: see its log in " + folder, () -> !processes.values().stream()
-                        .allMatch(Process::isAlive))
+                .failFast(
+                        "A node has ended: see its log in " + folder,
+                        () -> !processes.values().stream().allMatch(Process::isAlive))
                 .untilAsserted(() -> {
                     assertThat(admin.describeCluster().nodes().get()).hasSize(processes.size());
                     assertThat(admin.describeMetadataQuorum().quorumInfo().get().voters())

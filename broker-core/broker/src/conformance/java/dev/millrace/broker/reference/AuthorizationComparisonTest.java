@@ -94,8 +94,9 @@ class AuthorizationComparisonTest {
         assertThat(unexplained)
                 .as("%s unknown differences, listed in %s", unexplained.size(), report)
                 .isEmpty();
-        assertThat(known).as("known differences, which must occur").allMatch(difference -> findings.stream()
-                .anyMatch(finding -> difference.explains(SCRIPT, finding)));
+        assertThat(known)
+                .as("known differences, which must occur")
+                .allMatch(difference -> findings.stream().anyMatch(finding -> difference.explains(SCRIPT, finding)));
         advertised.forEach(key -> assertRefusesWithoutRights(key, actual));
     }
 
@@ -107,8 +108,9 @@ class AuthorizationComparisonTest {
                 .toList();
         assertThat(sent).as("the requests for %s in AuthorizationRequests", key).isNotEmpty();
         if (LISTINGS.containsKey(key)) {
-            assertThat(sent).allSatisfy(exchange -> assertThat(exchange.answer().get(LISTINGS.get(key)))
-                    .isEmpty());
+            assertThat(sent)
+                    .allSatisfy(exchange ->
+                            assertThat(exchange.answer().get(LISTINGS.get(key))).isEmpty());
         } else if (!OPEN.contains(key)) {
             assertThat(sent).as("refusals of %s", key).anyMatch(AuthorizationComparisonTest::isRefused);
         }

@@ -416,9 +416,11 @@ final class AuthorizationRequests {
     }
 
     private void cluster() {
-        add("versions", API_VERSIONS, "{clientSoftwareName:'a',clientSoftwareVersion:'1'}", answer -> ((ObjectNode)
-                        answer)
-                .retain("errorCode"));
+        add(
+                "versions",
+                API_VERSIONS,
+                "{clientSoftwareName:'a',clientSoftwareVersion:'1'}",
+                answer -> ((ObjectNode) answer).retain("errorCode"));
         add("the cluster", DESCRIBE_CLUSTER, "{includeClusterAuthorizedOperations:true}");
         add("a partition", DESCRIBE_LOG_DIRS, "{topics:[{topic:'closed',partitions:[1]}]}");
         add("a partition", ALTER_REPLICA_LOG_DIRS, "{dirs:[{path:'/missing',topics:[{name:'open',partitions:[0]}]}]}");
@@ -483,8 +485,9 @@ final class AuthorizationRequests {
     /** Replaces long lists, which other scripts compare, by their lengths. */
     private static UnaryOperator<JsonNode> counting(String field) {
         return answer -> {
-            answer.findParents(field).forEach(parent -> ((ObjectNode) parent)
-                    .put(field, parent.get(field).size()));
+            answer.findParents(field)
+                    .forEach(parent ->
+                            ((ObjectNode) parent).put(field, parent.get(field).size()));
             return answer;
         };
     }

@@ -256,8 +256,9 @@ final class ConfigEdgeCaseScripts {
                     1,
                     LATEST,
                     described("1", name),
-                    options().until(answer -> valueOf((DescribeConfigsResponseData) answer, name)
-                            .equals("none")));
+                    options()
+                            .until(answer -> valueOf((DescribeConfigsResponseData) answer, name)
+                                    .equals("none")));
         }
     }
 

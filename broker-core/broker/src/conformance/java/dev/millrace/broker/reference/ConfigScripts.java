@@ -126,9 +126,10 @@ final class ConfigScripts {
                 DESCRIBE_CONFIGS,
                 4,
                 describe(TOPIC, "configs-a", ",includeSynonyms:true"),
-                options().until(answer -> valueOf(
-                                (DescribeConfigsResponseData) answer, "leader.replication.throttled.replicas")
-                        .equals("0:1,1:1")));
+                options()
+                        .until(answer -> valueOf(
+                                        (DescribeConfigsResponseData) answer, "leader.replication.throttled.replicas")
+                                .equals("0:1,1:1")));
         client.sendAllVersions(
                 "one setting twice",
                 INCREMENTAL_ALTER_CONFIGS,
@@ -160,8 +161,9 @@ final class ConfigScripts {
                 DESCRIBE_CONFIGS,
                 4,
                 describe(TOPIC, "configs-a", ",includeSynonyms:true"),
-                options().until(answer -> valueOf((DescribeConfigsResponseData) answer, "retention.ms")
-                        .equals("80000")));
+                options()
+                        .until(answer -> valueOf((DescribeConfigsResponseData) answer, "retention.ms")
+                                .equals("80000")));
         client.sendAllVersions(
                 "a value of nothing", ALTER_CONFIGS, old.formatted("configs-a", "{name:'retention.ms',value:null}"));
         client.sendAllVersions(
@@ -257,8 +259,9 @@ final class ConfigScripts {
                 DESCRIBE_CONFIGS,
                 4,
                 describe(BROKER, "", ",includeSynonyms:true"),
-                options().until(answer -> valueOf((DescribeConfigsResponseData) answer, "log.cleanup.policy")
-                        .contains("compact")));
+                options()
+                        .until(answer -> valueOf((DescribeConfigsResponseData) answer, "log.cleanup.policy")
+                                .contains("compact")));
         for (String key : List.of(
                 "log.retention.ms",
                 "num.io.threads",
@@ -294,15 +297,17 @@ final class ConfigScripts {
                 DESCRIBE_CONFIGS,
                 4,
                 describe(BROKER, "1", "log.retention.ms", ",includeSynonyms:true"),
-                options().until(answer -> valueOf((DescribeConfigsResponseData) answer, "log.retention.ms")
-                        .equals("null")));
+                options()
+                        .until(answer -> valueOf((DescribeConfigsResponseData) answer, "log.retention.ms")
+                                .equals("null")));
         client.send(
                 "and of all",
                 DESCRIBE_CONFIGS,
                 4,
                 describe(BROKER, "", ""),
-                options().until(answer -> valueOf((DescribeConfigsResponseData) answer, "log.cleanup.policy")
-                        .equals("none")));
+                options()
+                        .until(answer -> valueOf((DescribeConfigsResponseData) answer, "log.cleanup.policy")
+                                .equals("none")));
     }
 
     private static void brokerLoggers(ScriptClient client) throws IOException {
@@ -330,8 +335,9 @@ final class ConfigScripts {
     }
 
     private static JsonNode withoutValues(JsonNode answer) {
-        answer.get("results").forEach(result -> result.get("configs")
-                .forEach(config -> ((ObjectNode) config).put("value", "<any>")));
+        answer.get("results")
+                .forEach(
+                        result -> result.get("configs").forEach(config -> ((ObjectNode) config).put("value", "<any>")));
         return answer;
     }
 
@@ -367,8 +373,9 @@ final class ConfigScripts {
                 4,
                 4,
                 describe(GROUP, "config-group", ",includeSynonyms:true"),
-                options().until(answer -> valueOf((DescribeConfigsResponseData) answer, "consumer.session.timeout.ms")
-                        .equals("50000")));
+                options()
+                        .until(answer -> valueOf((DescribeConfigsResponseData) answer, "consumer.session.timeout.ms")
+                                .equals("50000")));
         client.sendAllVersions(
                 "and back",
                 INCREMENTAL_ALTER_CONFIGS,

@@ -43,12 +43,14 @@ final class CordonedLogDirScripts {
                 DESCRIBE_LOG_DIRS,
                 DESCRIBE_LOG_DIRS.latestVersion(),
                 "{topics:[]}",
-                placed(dirs, "").until(answer -> cordonedOf((DescribeLogDirsResponseData) answer)
-                        .equals(List.of(cordoned))));
+                placed(dirs, "")
+                        .until(answer ->
+                                cordonedOf((DescribeLogDirsResponseData) answer).equals(List.of(cordoned))));
         boolean all = cordoned.length == dirs.size();
         String wanted = "{timeoutMs:30000,validateOnly:true,topics:[%s]}".formatted(topic("cordoned-x", 1));
         client.await(
-                step, () -> client.<CreateTopicsResponseData>sendUnrecorded(CREATE_TOPICS, wanted).topics().stream()
+                step,
+                () -> client.<CreateTopicsResponseData>sendUnrecorded(CREATE_TOPICS, wanted).topics().stream()
                         .allMatch(topic -> (topic.errorCode() != 0) == all));
     }
 

@@ -131,12 +131,14 @@ final class LogDirMoveScripts {
                 "a third partition",
                 CREATE_PARTITIONS,
                 "{timeoutMs:30000,topics:[{name:'moves-a',count:3,assignments:null}]}");
-        client.await("the third partition", () -> client
-                .<DescribeLogDirsResponseData>sendUnrecorded(
-                        DESCRIBE_LOG_DIRS, "{topics:[{topic:'moves-a',partitions:[2]}]}")
-                .results()
-                .stream()
-                .anyMatch(result -> !result.topics().isEmpty()));
+        client.await(
+                "the third partition",
+                () -> client
+                        .<DescribeLogDirsResponseData>sendUnrecorded(
+                                DESCRIBE_LOG_DIRS, "{topics:[{topic:'moves-a',partitions:[2]}]}")
+                        .results()
+                        .stream()
+                        .anyMatch(result -> !result.topics().isEmpty()));
         where(client, "where the third was to be", dirs, "moves-a", 3);
         client.sendAllVersions("to where it is", ALTER_REPLICA_LOG_DIRS, move(dirs.get(1), "moves-a", 0));
         where(client, "it has stayed", dirs, "moves-a", 3);
@@ -296,8 +298,9 @@ final class LogDirMoveScripts {
                 4,
                 "{resources:[{resourceType:4,resourceName:'1',configurationKeys:['" + THROTTLE
                         + "']}],includeSynonyms:true,includeDocumentation:true}",
-                options().until(answer -> ConfigScripts.valueOf((DescribeConfigsResponseData) answer, THROTTLE)
-                        .equals("1")));
+                options()
+                        .until(answer -> ConfigScripts.valueOf((DescribeConfigsResponseData) answer, THROTTLE)
+                                .equals("1")));
         String[][] steps = {
             {"to the second", dirs.get(1)},
             {"to the second again", dirs.get(1)},

@@ -145,8 +145,9 @@ final class QuotaScripts {
                 DESCRIBE_CLIENT_QUOTAS,
                 1,
                 "{components:[]}",
-                options().until(answer -> Objects.requireNonNull(((DescribeClientQuotasResponseData) answer).entries())
-                        .isEmpty()));
+                options()
+                        .until(answer -> Objects.requireNonNull(((DescribeClientQuotasResponseData) answer).entries())
+                                .isEmpty()));
     }
 
     private static boolean areSevenThere(Object answer) {

@@ -31,8 +31,10 @@ final class ResponseJson {
                 showRecords(fetched, json);
             } else if (answer instanceof ShareFetchResponseData fetched) {
                 Iterator<JsonNode> shown = json.findParents("acquiredRecords").iterator();
-                fetched.responses().forEach(topic -> topic.partitions().forEach(partition -> ((ObjectNode) shown.next())
-                        .set("records", batches((MemoryRecords) partition.records()))));
+                fetched.responses()
+                        .forEach(topic -> topic.partitions()
+                                .forEach(partition -> ((ObjectNode) shown.next())
+                                        .set("records", batches((MemoryRecords) partition.records()))));
             }
             return json;
         } catch (ReflectiveOperationException e) {

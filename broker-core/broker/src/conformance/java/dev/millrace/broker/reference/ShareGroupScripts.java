@@ -38,11 +38,12 @@ final class ShareGroupScripts {
                 DESCRIBE_SHARE_GROUP_OFFSETS,
                 1,
                 allOffsets(group),
-                options().until(answer -> !((DescribeShareGroupOffsetsResponseData) answer)
-                        .groups()
-                        .get(0)
-                        .topics()
-                        .isEmpty()));
+                options()
+                        .until(answer -> !((DescribeShareGroupOffsetsResponseData) answer)
+                                .groups()
+                                .get(0)
+                                .topics()
+                                .isEmpty()));
     }
 
     private static String alter(String group, String topic, int partition, long offset) {

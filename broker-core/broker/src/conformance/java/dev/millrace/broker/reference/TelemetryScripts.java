@@ -77,8 +77,9 @@ final class TelemetryScripts {
                 DESCRIBE_CONFIGS,
                 4,
                 describe(CLIENT_METRICS, "metrics-a", ",includeSynonyms:true"),
-                options().until(answer -> valueOf((DescribeConfigsResponseData) answer, "interval.ms")
-                        .equals("60000")));
+                options()
+                        .until(answer -> valueOf((DescribeConfigsResponseData) answer, "interval.ms")
+                                .equals("60000")));
         client.send(
                 "and what they are for",
                 DESCRIBE_CONFIGS,
@@ -214,9 +215,11 @@ final class TelemetryScripts {
                 GET_TELEMETRY_SUBSCRIPTIONS,
                 0,
                 "{}",
-                options().clientId("untold").until(answer -> ((GetTelemetrySubscriptionsResponseData) answer)
-                        .requestedMetrics()
-                        .contains("metrics-b")));
+                options()
+                        .clientId("untold")
+                        .until(answer -> ((GetTelemetrySubscriptionsResponseData) answer)
+                                .requestedMetrics()
+                                .contains("metrics-b")));
         client.send(
                 "a client says what it is",
                 API_VERSIONS,

@@ -104,8 +104,9 @@ final class TopicScripts {
                 0,
                 LATEST,
                 "{allowAutoTopicCreation:true,topics:[{name:'metadata-made-#'}]}",
-                options().until(answer -> ((MetadataResponseData) answer)
-                        .topics().stream().allMatch(topic -> topic.errorCode() == 0)));
+                options()
+                        .until(answer -> ((MetadataResponseData) answer)
+                                .topics().stream().allMatch(topic -> topic.errorCode() == 0)));
     }
 
     /** Ignores internal topics and those of other scripts. */

@@ -170,11 +170,12 @@ final class TransactionScripts {
                     DESCRIBE_TRANSACTIONS,
                     0,
                     "{transactionalIds:['" + name + "']}",
-                    options().until(answer -> ((DescribeTransactionsResponseData) answer)
-                            .transactionStates()
-                            .get(0)
-                            .transactionState()
-                            .startsWith("Complete")));
+                    options()
+                            .until(answer -> ((DescribeTransactionsResponseData) answer)
+                                    .transactionStates()
+                                    .get(0)
+                                    .transactionState()
+                                    .startsWith("Complete")));
         }
         String fetch =
                 "{maxWaitMs:0,minBytes:0,maxBytes:10000000,isolationLevel:%d,topics:[{topic:'transacted-a',topicId:'"
@@ -307,14 +308,15 @@ final class TransactionScripts {
     }
 
     private static JsonNode ofTheOpenTransaction(JsonNode answer) {
-        answer.get("topics").forEach(topic -> topic.get("partitions").forEach(partition -> {
-            for (Iterator<JsonNode> producers = ((ArrayNode) partition.get("activeProducers")).elements();
-                    producers.hasNext(); ) {
-                if (producers.next().get("currentTxnStartOffset").asLong() < 0) {
-                    producers.remove();
-                }
-            }
-        }));
+        answer.get("topics")
+                .forEach(topic -> topic.get("partitions").forEach(partition -> {
+                    for (Iterator<JsonNode> producers = ((ArrayNode) partition.get("activeProducers")).elements();
+                            producers.hasNext(); ) {
+                        if (producers.next().get("currentTxnStartOffset").asLong() < 0) {
+                            producers.remove();
+                        }
+                    }
+                }));
         return answer;
     }
 

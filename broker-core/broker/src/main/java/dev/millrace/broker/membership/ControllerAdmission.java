@@ -55,8 +55,10 @@ public final class ControllerAdmission {
     }
 
     private void check() {
-        this.<DescribeQuorumResponse>send(QuorumQuery.request(), response -> QuorumQuery.stateIn(response)
-                .ifPresentOrElse(this::onQuorum, () -> retry("It has no leader.")));
+        this.<DescribeQuorumResponse>send(
+                QuorumQuery.request(),
+                response -> QuorumQuery.stateIn(response)
+                        .ifPresentOrElse(this::onQuorum, () -> retry("It has no leader.")));
     }
 
     private void onQuorum(DescribeQuorumResponseData.PartitionData quorum) {
@@ -94,11 +96,12 @@ public final class ControllerAdmission {
                 .setTimeoutMs(TIMEOUT_MS)
                 .setVoterId(context.nodeId())
                 .setVoterDirectoryId(identity.metadataDirectory());
-        identity.controllerEndpoints().forEach(endpoint -> request.listeners()
-                .add(new AddRaftVoterRequestData.Listener()
-                        .setName(endpoint.listener())
-                        .setHost(endpoint.host())
-                        .setPort(endpoint.port())));
+        identity.controllerEndpoints()
+                .forEach(endpoint -> request.listeners()
+                        .add(new AddRaftVoterRequestData.Listener()
+                                .setName(endpoint.listener())
+                                .setHost(endpoint.host())
+                                .setPort(endpoint.port())));
         this.<AddRaftVoterResponse>send(
                 new AddRaftVoterRequest.Builder(request),
                 response -> retry(response.data().errorMessage()));

@@ -45,11 +45,12 @@ public record NodeIdentity(
                         .setHost(endpoint.host())
                         .setPort(endpoint.port())
                         .setSecurityProtocol(endpoint.securityProtocol().id)));
-        ClusterFeatures.all().forEach(feature -> request.features()
-                .add(new BrokerRegistrationRequestData.Feature()
-                        .setName(feature.name())
-                        .setMinSupportedVersion(feature.minLevel())
-                        .setMaxSupportedVersion(feature.maxLevel())));
+        ClusterFeatures.all()
+                .forEach(feature -> request.features()
+                        .add(new BrokerRegistrationRequestData.Feature()
+                                .setName(feature.name())
+                                .setMinSupportedVersion(feature.minLevel())
+                                .setMaxSupportedVersion(feature.maxLevel())));
         request.features()
                 .add(new BrokerRegistrationRequestData.Feature()
                         .setName(HeapFeature.NAME)
@@ -66,11 +67,12 @@ public record NodeIdentity(
                         .setHost(endpoint.host())
                         .setPort(endpoint.port())
                         .setSecurityProtocol(endpoint.securityProtocol().id)));
-        ClusterFeatures.all().forEach(feature -> request.features()
-                .add(new ControllerRegistrationRequestData.Feature()
-                        .setName(feature.name())
-                        .setMinSupportedVersion(feature.minLevel())
-                        .setMaxSupportedVersion(feature.maxLevel())));
+        ClusterFeatures.all()
+                .forEach(feature -> request.features()
+                        .add(new ControllerRegistrationRequestData.Feature()
+                                .setName(feature.name())
+                                .setMinSupportedVersion(feature.minLevel())
+                                .setMaxSupportedVersion(feature.maxLevel())));
         return new ControllerRegistrationRequest.Builder(request);
     }
 }

@@ -45,9 +45,11 @@ public final class ReplicaSeries {
                 .add(led.stream()
                         .filter(leader -> leader.image().isUnderReplicated())
                         .count());
-        byPartition(led, "kafka_cluster_partition_replicascount", "Assigned replicas.", leader -> leader.image()
-                .replicas()
-                .size());
+        byPartition(
+                led,
+                "kafka_cluster_partition_replicascount",
+                "Assigned replicas.",
+                leader -> leader.image().replicas().size());
         byPartition(
                 led,
                 "kafka_cluster_partition_atminisr",

@@ -120,8 +120,11 @@ public final class NetworkServer implements AutoCloseable {
     private Channel bind(Endpoint listener) {
         ListenerSettings security = config.secured().get(listener.listener());
         if (security != null && security.usesSasl()) {
-            connections.logins().put(listener.listener(), new ListenerLogins(security, () -> image.get()
-                    .clients()));
+            connections
+                    .logins()
+                    .put(
+                            listener.listener(),
+                            new ListenerLogins(security, () -> image.get().clients()));
         }
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops)

@@ -26,8 +26,12 @@ final class PendingDeletions {
 
     void add(long offset, long timeoutMs, ResponseCallback<Long> callback) {
         Deletion deletion = new Deletion(offset, callback);
-        waiting.put(deletion, loop.scheduleIn(timeoutMs, () -> take(deletion)
-                .fail(new TimeoutException("Not all in-sync replicas deleted the records in time."))));
+        waiting.put(
+                deletion,
+                loop.scheduleIn(
+                        timeoutMs,
+                        () -> take(deletion)
+                                .fail(new TimeoutException("Not all in-sync replicas deleted the records in time."))));
     }
 
     void release(long lowWatermark) {

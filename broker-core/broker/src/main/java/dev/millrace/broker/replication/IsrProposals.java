@@ -65,9 +65,11 @@ final class IsrProposals {
             return;
         }
         Map<Uuid, Map<Integer, IsrProposal>> sent = new LinkedHashMap<>();
-        undecided.values().stream().limit(PER_REQUEST_MAX).forEach(proposal -> sent.computeIfAbsent(
-                        proposal.partition().id().topicId(), id -> new LinkedHashMap<>())
-                .put(proposal.basis().partition(), proposal));
+        undecided.values().stream()
+                .limit(PER_REQUEST_MAX)
+                .forEach(proposal -> sent.computeIfAbsent(
+                                proposal.partition().id().topicId(), id -> new LinkedHashMap<>())
+                        .put(proposal.basis().partition(), proposal));
         AlterPartitionRequestData request = new AlterPartitionRequestData()
                 .setBrokerId(context.nodeId())
                 .setBrokerEpoch(context.brokerEpoch().getAsLong());
@@ -89,8 +91,9 @@ final class IsrProposals {
                 .setPartitionIndex(basis.partition())
                 .setLeaderEpoch(basis.leaderEpoch())
                 .setPartitionEpoch(basis.partitionEpoch());
-        proposal.brokerEpochs().forEach((broker, epoch) -> data.newIsrWithEpochs()
-                .add(new BrokerState().setBrokerId(broker).setBrokerEpoch(epoch)));
+        proposal.brokerEpochs()
+                .forEach((broker, epoch) -> data.newIsrWithEpochs()
+                        .add(new BrokerState().setBrokerId(broker).setBrokerEpoch(epoch)));
         return data;
     }
 

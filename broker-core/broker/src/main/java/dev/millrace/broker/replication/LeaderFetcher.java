@@ -240,13 +240,15 @@ final class LeaderFetcher {
         }
 
         private void apply(LeaderResponse response) {
-            partition.loop().executeInlineIfIdle(() -> partition.follower().apply(position, response, applied -> {
-                if (loop.inLoop()) {
-                    finish(applied);
-                } else {
-                    loop.executeInlineIfIdle(() -> finish(applied));
-                }
-            }));
+            partition
+                    .loop()
+                    .executeInlineIfIdle(() -> partition.follower().apply(position, response, applied -> {
+                        if (loop.inLoop()) {
+                            finish(applied);
+                        } else {
+                            loop.executeInlineIfIdle(() -> finish(applied));
+                        }
+                    }));
         }
 
         private void fail(ApiException error) {

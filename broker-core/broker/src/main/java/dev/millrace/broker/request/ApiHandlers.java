@@ -40,9 +40,9 @@ public final class ApiHandlers {
         this.policy = policy;
         handlers.forEach(this::add);
         add(new ApiVersionsHandler(this, features));
-        this.versions =
-                new SupportedVersions(this.handlers.keySet(), key -> Objects.requireNonNull(this.handlers.get(key))
-                        .isAdvertised());
+        this.versions = new SupportedVersions(
+                this.handlers.keySet(),
+                key -> Objects.requireNonNull(this.handlers.get(key)).isAdvertised());
     }
 
     private void add(ApiHandler<?, ?> handler) {

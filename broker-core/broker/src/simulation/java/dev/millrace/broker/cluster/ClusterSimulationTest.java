@@ -34,7 +34,8 @@ class ClusterSimulationTest {
 
     @Test
     void a_seed_gives_the_same_trace_twice() {
-        seeds().limit(1).forEach(seed -> assertThat(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed))
-                .isEqualTo(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed)));
+        seeds().limit(1)
+                .forEach(seed -> assertThat(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed))
+                        .isEqualTo(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed)));
     }
 }

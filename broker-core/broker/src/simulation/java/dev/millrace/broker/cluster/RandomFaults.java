@@ -173,9 +173,10 @@ final class RandomFaults {
 
     private void reassign() {
         for (TopicPartition partition : Load.ALL) {
-            List<Integer> target = targets.computeIfAbsent(partition, first -> shuffled(
-                            world.machines().stream().map(Machine::id).toList())
-                    .subList(0, Layout.REPLICAS));
+            List<Integer> target = targets.computeIfAbsent(
+                    partition,
+                    first -> shuffled(world.machines().stream().map(Machine::id).toList())
+                            .subList(0, Layout.REPLICAS));
             load.administrator().reassign(partition, shuffled(target));
         }
         time.after(time.random().nextInt(INTERVAL_MS_MAX), load.administrator()::electPreferredLeaders);

@@ -33,8 +33,9 @@ class InSyncReplicasTest {
         var append = leader.append(-1, "a");
         leader.fetchedBy(2, 1);
 
-        assertThat(cluster.proposals).singleElement().satisfies(proposal -> assertThat(proposal.brokerEpochs())
-                .containsOnlyKeys(1, 2, 3));
+        assertThat(cluster.proposals)
+                .singleElement()
+                .satisfies(proposal -> assertThat(proposal.brokerEpochs()).containsOnlyKeys(1, 2, 3));
         assertThat(append.isOpen()).isTrue();
     }
 
@@ -55,8 +56,9 @@ class InSyncReplicasTest {
         leader.loop.advance(RecordingCluster.LAG_MS_MAX + 1);
         leader.partition.replication().review();
 
-        assertThat(cluster.proposals).singleElement().satisfies(proposal -> assertThat(proposal.brokerEpochs())
-                .containsOnlyKeys(1));
+        assertThat(cluster.proposals)
+                .singleElement()
+                .satisfies(proposal -> assertThat(proposal.brokerEpochs()).containsOnlyKeys(1));
         assertThat(append.isOpen()).isTrue();
     }
 

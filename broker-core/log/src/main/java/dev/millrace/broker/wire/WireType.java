@@ -70,12 +70,11 @@ record WireType(Kind kind, int width) {
         if (kind == Kind.NUMBER || kind == Kind.ID) {
             return width;
         }
-        int length =
-                switch (width) {
-                    case VARINT -> ByteUtils.readUnsignedVarint(in) - 1;
-                    case Short.BYTES -> in.getShort();
-                    default -> in.getInt();
-                };
+        int length = switch (width) {
+            case VARINT -> ByteUtils.readUnsignedVarint(in) - 1;
+            case Short.BYTES -> in.getShort();
+            default -> in.getInt();
+        };
         return Math.max(0, length);
     }
 }

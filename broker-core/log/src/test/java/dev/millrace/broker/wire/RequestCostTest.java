@@ -111,9 +111,11 @@ class RequestCostTest {
     void refuses_names_that_are_equal_or_collide() {
         assertRefused(
                 new DescribeGroupsRequestData().setGroups(Collections.nCopies(10_000, "g")), 5, "equal or collide");
-        List<String> colliding = listOf(10_000, index -> Integer.toBinaryString(1 << 14 | index)
-                .replace("0", "Aa")
-                .replace("1", "BB"));
+        List<String> colliding = listOf(
+                10_000,
+                index -> Integer.toBinaryString(1 << 14 | index)
+                        .replace("0", "Aa")
+                        .replace("1", "BB"));
         assertRefused(new DescribeGroupsRequestData().setGroups(colliding), 5, "equal or collide");
     }
 
@@ -135,16 +137,21 @@ class RequestCostTest {
         int count = 100_000;
         var partition = List.of(new FetchRequestData.FetchPartition());
         IntFunction<String> name = index -> "company.department.application.events-" + index;
-        var fetch = new FetchRequestData().setTopics(listOf(count, index -> new FetchRequestData.FetchTopic()
-                .setTopicId(new Uuid(1, index))
-                .setPartitions(partition)));
+        var fetch = new FetchRequestData()
+                .setTopics(listOf(
+                        count,
+                        index -> new FetchRequestData.FetchTopic()
+                                .setTopicId(new Uuid(1, index))
+                                .setPartitions(partition)));
         var byName = new MetadataRequestData()
                 .setTopics(listOf(
                         count, index -> new MetadataRequestData.MetadataRequestTopic().setName(name.apply(index))));
         var byId = new MetadataRequestData()
-                .setTopics(listOf(count, index -> new MetadataRequestData.MetadataRequestTopic()
-                        .setName(null)
-                        .setTopicId(new Uuid(1, 7919L * index))));
+                .setTopics(listOf(
+                        count,
+                        index -> new MetadataRequestData.MetadataRequestTopic()
+                                .setName(null)
+                                .setTopicId(new Uuid(1, 7919L * index))));
 
         assertThat(List.of(
                         cost(fetch, 17),

@@ -26,19 +26,25 @@ public record Inventory(Map<String, ConnectorPlan> connectors, History history, 
 
     public Map<String, Owner> owners() {
         Map<String, Owner> owners = new HashMap<>();
-        connectors.keySet().forEach(name -> lastRevision(name).ifPresent(last -> {
-            if (last.deployment() != null) {
-                owners.put(name, new Owner(last.deployment(), last.action() == Change.Action.NONE || !has(name, last)));
-            }
-        }));
+        connectors
+                .keySet()
+                .forEach(name -> lastRevision(name).ifPresent(last -> {
+                    if (last.deployment() != null) {
+                        owners.put(
+                                name,
+                                new Owner(last.deployment(), last.action() == Change.Action.NONE || !has(name, last)));
+                    }
+                }));
         return owners;
     }
 
     public Map<String, List<String>> claims() {
         Map<String, List<String>> claims = new HashMap<>();
-        connectors.keySet().forEach(name -> lastRevision(name)
-                .filter(last -> !last.claims().isEmpty())
-                .ifPresent(last -> claims.put(name, last.claims())));
+        connectors
+                .keySet()
+                .forEach(name -> lastRevision(name)
+                        .filter(last -> !last.claims().isEmpty())
+                        .ifPresent(last -> claims.put(name, last.claims())));
         return claims;
     }
 

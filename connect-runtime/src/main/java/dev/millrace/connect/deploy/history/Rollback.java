@@ -68,9 +68,10 @@ public final class Rollback {
                         .parts(deployment, inventory.connectors().keySet())
                         .keySet()
                         .equals(rollout.parts().keySet())
-                && rollout.parts().entrySet().stream().allMatch(part -> history.revision(part.getKey(), part.getValue())
-                        .filter(revision -> inventory.has(part.getKey(), revision))
-                        .isPresent());
+                && rollout.parts().entrySet().stream()
+                        .allMatch(part -> history.revision(part.getKey(), part.getValue())
+                                .filter(revision -> inventory.has(part.getKey(), revision))
+                                .isPresent());
     }
 
     private ApplyReport restore(String deployment, DeploymentRevision rollout) {

@@ -103,9 +103,12 @@ public final class PlannedOrigins implements JobOrigins {
     @Override
     public Set<String> lostInputs() {
         Set<String> lost = new TreeSet<>();
-        writers.stream().filter(Writer::isMirror).forEach(mirror -> mirror.ownAmong(inputs).stream()
-                .filter(topic -> mirror.lacksTable.test(topic) && positions.kindOf(topic) != Positions.Kind.PLAIN)
-                .forEach(lost::add));
+        writers.stream()
+                .filter(Writer::isMirror)
+                .forEach(mirror -> mirror.ownAmong(inputs).stream()
+                        .filter(topic ->
+                                mirror.lacksTable.test(topic) && positions.kindOf(topic) != Positions.Kind.PLAIN)
+                        .forEach(lost::add));
         return lost;
     }
 

@@ -39,8 +39,8 @@ public record RefusedRows(ConnectWorker worker, String sink) {
     /** Returns the name of each row that can be read, by the text of its position. */
     public Map<String, String> names(List<RecordPosition> positions) {
         Map<String, String> names = new HashMap<>();
-        positions.forEach(
-                position -> read(position).ifPresent(row -> names.put(position.toString(), name(row, row.topic()))));
+        positions.forEach(position ->
+                read(position).ifPresent(row -> names.put(position.toString(), name(row, row.topic()))));
         return names;
     }
 

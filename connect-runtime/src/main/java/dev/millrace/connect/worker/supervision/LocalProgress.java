@@ -87,8 +87,9 @@ public record LocalProgress(
     /** Returns the instances of a job that have started, also those that have failed since, by their numbers. */
     public SortedMap<Integer, AbstractJobTask> startedJobTasks(String connector) {
         SortedMap<Integer, AbstractJobTask> started = new TreeMap<>();
-        tasksOf(connector).forEach(task -> Optional.ofNullable(task.job())
-                .ifPresent(job -> started.put(task.id().task(), job)));
+        tasksOf(connector)
+                .forEach(task -> Optional.ofNullable(task.job())
+                        .ifPresent(job -> started.put(task.id().task(), job)));
         return started;
     }
 

@@ -166,8 +166,9 @@ class BlocksOnBrokerTest {
             producer.flush();
 
             assertThatThrownBy(() -> {
-                        producer.send(block(topic, 1, 5_000), (metadata, error) -> Optional.ofNullable(error)
-                                .ifPresent(refusal::complete));
+                        producer.send(
+                                block(topic, 1, 5_000),
+                                (metadata, error) -> Optional.ofNullable(error).ifPresent(refusal::complete));
                         end(producer, true);
                     })
                     .isInstanceOf(KafkaException.class);

@@ -242,14 +242,17 @@ class DeploymentsTest {
         List<ApplyReport> applied =
                 reports.stream().filter(report -> !report.failed()).toList();
         assertThat(applied).hasSizeGreaterThanOrEqualTo(ROUNDS);
-        assertThat(reports).flatMap(ApplyReport::problems).allMatch(problem -> problem.message()
-                .contains("meanwhile"));
+        assertThat(reports)
+                .flatMap(ApplyReport::problems)
+                .allMatch(problem -> problem.message().contains("meanwhile"));
         List<DeploymentHistory.Entry> rollouts =
                 second.deploymentHistory("race").rollouts();
-        assertThat(rollouts).hasSameSizeAs(applied).allSatisfy(rollout -> assertThat(rollout.changes())
-                .hasSize(3)
-                .extracting(DeploymentHistory.Part::settings)
-                .containsOnly(rollout.changes().get(0).settings()));
+        assertThat(rollouts)
+                .hasSameSizeAs(applied)
+                .allSatisfy(rollout -> assertThat(rollout.changes())
+                        .hasSize(3)
+                        .extracting(DeploymentHistory.Part::settings)
+                        .containsOnly(rollout.changes().get(0).settings()));
         assertThat(first.history("race-2").revisions()).hasSameSizeAs(applied);
         assertThat(Set.copyOf(versions(firstWorker, "race"))).hasSize(1);
     }

@@ -143,12 +143,11 @@ class CsvSourceConnectorTest {
                 """)
         void names_a_setting_that_can_not_be_used(String setting, String value, String reason) {
             String text = value == null ? "" : value;
-            List<String> errors =
-                    switch (setting) {
-                        case "malformed.rows.topic" -> errors(setting, "malformed.rows", "dead-letter");
-                        case "csv.columns" -> errors(setting, "csv.first.row.as.header", "false");
-                        default -> errors(setting, setting, text);
-                    };
+            List<String> errors = switch (setting) {
+                case "malformed.rows.topic" -> errors(setting, "malformed.rows", "dead-letter");
+                case "csv.columns" -> errors(setting, "csv.first.row.as.header", "false");
+                default -> errors(setting, setting, text);
+            };
             assertThat(errors).singleElement().asString().contains(reason);
         }
     }

@@ -46,9 +46,11 @@ class DatagenSourceConnectorTest {
         start("description.file", file);
         Files.delete(file);
 
-        assertThat(connector.taskConfigs(50)).hasSize(12).allSatisfy(task -> assertThat(
-                        new DatagenSourceConfig(task).description().fieldNames())
-                .containsExactly("a"));
+        assertThat(connector.taskConfigs(50))
+                .hasSize(12)
+                .allSatisfy(task -> assertThat(
+                                new DatagenSourceConfig(task).description().fieldNames())
+                        .containsExactly("a"));
     }
 
     @Test

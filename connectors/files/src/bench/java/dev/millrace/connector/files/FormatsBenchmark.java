@@ -113,9 +113,10 @@ class FormatsBenchmark {
     void parquet() throws Exception {
         Path file = folder.resolve("bare.parquet");
         compare("Parquet sink", 1, () -> write(Format.PARQUET), () -> {
-            try (ParquetWriter<Struct> writer =
-                    ParquetWriter.writeFile(COLUMNS, file.toFile(), (struct, out) -> ORDER.fields()
-                            .forEach(field -> out.write(field.name(), struct.get(field))))) {
+            try (ParquetWriter<Struct> writer = ParquetWriter.writeFile(
+                    COLUMNS,
+                    file.toFile(),
+                    (struct, out) -> ORDER.fields().forEach(field -> out.write(field.name(), struct.get(field))))) {
                 for (SinkRecord record : records) {
                     writer.write((Struct) record.value());
                 }

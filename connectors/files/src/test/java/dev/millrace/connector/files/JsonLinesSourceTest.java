@@ -261,8 +261,9 @@ class JsonLinesSourceTest {
         append(text);
 
         assertThat(read())
-                .satisfiesExactly(bad -> assertThat(bad).endsWith("is no JSON object"), good -> assertThat(good)
-                        .isEqualTo("{'id':1}"));
+                .satisfiesExactly(
+                        bad -> assertThat(bad).endsWith("is no JSON object"),
+                        good -> assertThat(good).isEqualTo("{'id':1}"));
     }
 
     @ParameterizedTest

@@ -101,12 +101,11 @@ final class GeneratedApi implements Function<MockApi.Call, Reply> {
                 ? -1
                 : Integer.parseInt(
                         call.parameter(parameter).replace("Y3Vyc29y", "").replaceAll("\\D", ""));
-        int from =
-                switch (style) {
-                    case OFFSET -> Math.max(0, asked);
-                    case PAGE, LINK_IN_HEADER, LINK_IN_BODY -> Math.max(0, asked - firstPage) * cap;
-                    default -> (int) ids.stream().filter(id -> id <= asked).count();
-                };
+        int from = switch (style) {
+            case OFFSET -> Math.max(0, asked);
+            case PAGE, LINK_IN_HEADER, LINK_IN_BODY -> Math.max(0, asked - firstPage) * cap;
+            default -> (int) ids.stream().filter(id -> id <= asked).count();
+        };
         List<Integer> page = ids.stream().skip(from).limit(cap).toList();
         boolean hasMore = from + cap < ids.size();
         String link = "/things?" + parameter + "=" + (from / cap + 2);

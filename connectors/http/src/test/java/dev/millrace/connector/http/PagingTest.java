@@ -45,16 +45,15 @@ class PagingTest {
     }
 
     private Reply page(Api kind, MockApi.Call call) {
-        int from =
-                switch (kind) {
-                    case GITHUB, GITLAB, DJANGO, NUMBERED -> (call.number("page", 1) - 1) * SIZE;
-                    case JIRA -> call.number("startAt", 0);
-                    case ODATA -> call.number("$skip", 0);
-                    case STRIPE -> after(call.number("starting_after", 0));
-                    case SLACK, HEADER_CURSOR -> after(call.number("cursor", 0));
-                    case GOOGLE -> after(call.number("pageToken", 0));
-                    case AIRTABLE -> after(call.number("offset", 0));
-                };
+        int from = switch (kind) {
+            case GITHUB, GITLAB, DJANGO, NUMBERED -> (call.number("page", 1) - 1) * SIZE;
+            case JIRA -> call.number("startAt", 0);
+            case ODATA -> call.number("$skip", 0);
+            case STRIPE -> after(call.number("starting_after", 0));
+            case SLACK, HEADER_CURSOR -> after(call.number("cursor", 0));
+            case GOOGLE -> after(call.number("pageToken", 0));
+            case AIRTABLE -> after(call.number("offset", 0));
+        };
         List<String> rows = ids.stream()
                 .skip(from)
                 .limit(SIZE)

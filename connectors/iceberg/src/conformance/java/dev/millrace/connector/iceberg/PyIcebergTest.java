@@ -62,9 +62,10 @@ class PyIcebergTest {
                         server.url(),
                         "iceberg.catalog.token",
                         RestServer.TOKEN)) {
-            await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> !TestStores.of(store)
-                    .newInputFile("s3://lake/none")
-                    .exists());
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() ->
+                            !TestStores.of(store).newInputFile("s3://lake/none").exists());
             var random = new Random(1);
             for (int id = 0; id < 100; id++) {
                 byte[] note = new byte[100_000]; // The file takes two parts of an upload.

@@ -209,11 +209,12 @@ class ColumnsTest {
         ids.forEach(id -> worker.put(
                 new SchemaAndValue(ConnectTypes.builder(LogicalType.UUID).build(), id.toString()), "a"));
         worker.flush();
-        assertThat(ids).allSatisfy(id -> assertThat(worker.table()
-                        .newScan()
-                        .filter(Expressions.equal("id", id))
-                        .planFiles())
-                .hasSize(1));
+        assertThat(ids)
+                .allSatisfy(id -> assertThat(worker.table()
+                                .newScan()
+                                .filter(Expressions.equal("id", id))
+                                .planFiles())
+                        .hasSize(1));
     }
 
     @Test

@@ -164,11 +164,12 @@ class CommitsTest {
                 .forEach(key -> worker.send(key, row).headers().addString(Mirror.KEYLESS, "true"));
         worker.flush();
         // Compaction has hidden the row of the second tombstone.
-        Stream.of("k1", "k4").forEach(key -> worker.send(key, null)
-                .headers()
-                .addString(Mirror.KEYLESS, "true")
-                .addStruct(Mirror.ROW, row)
-                .addString(Mirror.EQUAL_ROWS, "2"));
+        Stream.of("k1", "k4")
+                .forEach(key -> worker.send(key, null)
+                        .headers()
+                        .addString(Mirror.KEYLESS, "true")
+                        .addStruct(Mirror.ROW, row)
+                        .addString(Mirror.EQUAL_ROWS, "2"));
         worker.flush();
         assertThat(worker.rows()).containsExactly("same", "same");
     }

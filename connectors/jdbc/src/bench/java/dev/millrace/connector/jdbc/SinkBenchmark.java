@@ -44,12 +44,11 @@ class SinkBenchmark {
     @EnumSource(TestDatabase.class)
     void writes_beside_a_loop_by_hand(TestDatabase kind) {
         try (TestSink sink = TestSink.on(kind)) {
-            String fast =
-                    switch (kind) {
-                        case POSTGRESQL -> "&reWriteBatchedInserts=true";
-                        case MARIADB -> "&useBulkStmts=true&rewriteBatchedStatements=true";
-                        default -> "";
-                    };
+            String fast = switch (kind) {
+                case POSTGRESQL -> "&reWriteBatchedInserts=true";
+                case MARIADB -> "&useBulkStmts=true&rewriteBatchedStatements=true";
+                default -> "";
+            };
             JdbcSinkTask task = sink.start(Worker.strict());
             List<Double> sinks = new ArrayList<>();
             List<Double> loops = new ArrayList<>();

@@ -47,8 +47,8 @@ class ComparisonTest {
         final void readFirstRow() {
             read.clear();
             source.offsets.clear();
-            read.addAll(
-                    source.start().readUntil(records -> records.stream().anyMatch(record -> record.topic() != null)));
+            read.addAll(source.start()
+                    .readUntil(records -> records.stream().anyMatch(record -> record.topic() != null)));
         }
 
         final void assertStartsOver() {

@@ -384,8 +384,9 @@ abstract class DescribedCopySuite {
         copy.add("t", 2, Schema.STRING_SCHEMA, "-999:00:00").write();
 
         assertThat(rows("select v from t order by id"))
-                .satisfiesExactly(first -> assertThat(first).startsWith("01:00:01"), second -> assertThat(second)
-                        .isEqualTo("-999:00:00"));
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("01:00:01"),
+                        second -> assertThat(second).isEqualTo("-999:00:00"));
     }
 
     @Test

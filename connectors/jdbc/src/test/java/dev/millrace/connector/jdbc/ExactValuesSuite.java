@@ -105,15 +105,14 @@ abstract class ExactValuesSuite {
             Object value = text.matches("[-.\\d]+|true") ? JsonReader.read(text) : text;
             return plain(0, Map.of("v", value));
         }
-        Schema schema =
-                switch (kind) {
-                    case "text" -> STRING_SCHEMA;
-                    case "int64" -> INT64_SCHEMA;
-                    case "float32" -> FLOAT32_SCHEMA;
-                    case "float64" -> FLOAT64_SCHEMA;
-                    case "bytes" -> Schema.BYTES_SCHEMA;
-                    default -> ConnectTypes.builder(LogicalType.valueOf(kind)).build();
-                };
+        Schema schema = switch (kind) {
+            case "text" -> STRING_SCHEMA;
+            case "int64" -> INT64_SCHEMA;
+            case "float32" -> FLOAT32_SCHEMA;
+            case "float64" -> FLOAT64_SCHEMA;
+            case "bytes" -> Schema.BYTES_SCHEMA;
+            default -> ConnectTypes.builder(LogicalType.valueOf(kind)).build();
+        };
         Object value = schema.type() == Schema.Type.INT64 && text.matches("-?\\d+")
                 ? Long.valueOf(text)
                 : ConnectValues.toConnect(schema, text);
@@ -287,12 +286,11 @@ abstract class ExactValuesSuite {
 
     @Test
     void identity_columns_keep_their_ids_and_computed_columns_their_rule() {
-        String identity =
-                switch (kind) {
-                    case MARIADB -> "AUTO_INCREMENT";
-                    case SQLITE, DUCKDB -> "";
-                    default -> "GENERATED ALWAYS AS IDENTITY";
-                };
+        String identity = switch (kind) {
+            case MARIADB -> "AUTO_INCREMENT";
+            case SQLITE, DUCKDB -> "";
+            default -> "GENERATED ALWAYS AS IDENTITY";
+        };
         sink.database.execute("CREATE TABLE orders (id INTEGER " + identity + " PRIMARY KEY, n INT,"
                 + " twice INT GENERATED ALWAYS AS (2 * n)"
                 + (kind == TestDatabase.H2 || kind == TestDatabase.DUCKDB ? ")" : " STORED)"));

@@ -115,10 +115,11 @@ class MariaDbLogTest extends LogFixture {
     @Test
     void statements_that_change_no_value_cause_no_reading() {
         run();
-        Awaitility.await().until(() -> !database.select("select now()")
-                .mapTo(String.class)
-                .one()
-                .equals(creationTime()));
+        Awaitility.await()
+                .until(() -> !database.select("select now()")
+                        .mapTo(String.class)
+                        .one()
+                        .equals(creationTime()));
 
         sql(
                 "alter table t alter v set default 7, comment 'c'",
@@ -141,10 +142,11 @@ class MariaDbLogTest extends LogFixture {
     void a_new_partition_is_no_reason_to_read_the_others() {
         createPartitions();
         run();
-        Awaitility.await().until(() -> !database.select("select now()")
-                .mapTo(String.class)
-                .one()
-                .equals(creationTime()));
+        Awaitility.await()
+                .until(() -> !database.select("select now()")
+                        .mapTo(String.class)
+                        .one()
+                        .equals(creationTime()));
 
         sql("alter table t add partition (partition z values less than maxvalue)", "insert into t values (21, 2)");
         assertThat(words(until("21=2"))).isEqualTo("21=2");

@@ -649,8 +649,10 @@ abstract class MirrorSinkSuite {
             rekey();
         };
 
-        boolean isWhole = step(Set.of("t"), writeAndRest, () -> assertThat(rows("select * from t"))
-                .containsExactly("1 3"));
+        boolean isWhole = step(
+                Set.of("t"),
+                writeAndRest,
+                () -> assertThat(rows("select * from t")).containsExactly("1 3"));
 
         assertThat(isWhole).isTrue();
         assertThat(rows("select * from t order by v")).containsExactly("1 5", "1 7");

@@ -47,9 +47,10 @@ class PgBouncerTest {
                         .put(List.of(record(0, "id", INT32_SCHEMA, 1)));
 
                 assertThat(sink.texts("SELECT limits FROM orders")).containsExactly("4s 8s true");
-                String ofOthers = Jdbi.create(url).withHandle(other -> other.createQuery("SELECT " + LIMITS)
-                        .mapTo(String.class)
-                        .one());
+                String ofOthers = Jdbi.create(url)
+                        .withHandle(other -> other.createQuery("SELECT " + LIMITS)
+                                .mapTo(String.class)
+                                .one());
                 assertThat(ofOthers).isEqualTo("0 0 false");
             } finally {
                 pooler.destroyForcibly().onExit().join();

@@ -449,9 +449,10 @@ class PostgresBulkTest {
         try (Handle other = Jdbi.open(sink.url)) {
             other.begin().execute("INSERT INTO orders (id) VALUES (7)");
             CompletableFuture<Void> put = CompletableFuture.runAsync(() -> task.put(orders(0)));
-            await().atMost(Duration.ofMinutes(1)).until(() -> !sink.rows("SELECT pg_terminate_backend(pid)"
-                            + " FROM pg_stat_activity WHERE query = 'COMMIT' AND wait_event_type = 'Lock'")
-                    .isEmpty());
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !sink.rows("SELECT pg_terminate_backend(pid)"
+                                    + " FROM pg_stat_activity WHERE query = 'COMMIT' AND wait_event_type = 'Lock'")
+                            .isEmpty());
             assertThatThrownBy(put::get).hasCauseInstanceOf(RetriableException.class);
             other.rollback();
         }

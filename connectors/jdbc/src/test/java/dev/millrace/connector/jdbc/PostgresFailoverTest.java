@@ -48,10 +48,11 @@ class PostgresFailoverTest {
                     .until(() -> ids(promoted, "quiet").size() == 5);
             promoted.execute("ALTER SYSTEM SET primary_conninfo = ''");
             promoted.execute("SELECT pg_reload_conf()");
-            await().atMost(PATIENCE).until(() -> promoted.createQuery("SELECT pid FROM pg_stat_wal_receiver")
-                    .mapTo(Integer.class)
-                    .list()
-                    .isEmpty());
+            await().atMost(PATIENCE)
+                    .until(() -> promoted.createQuery("SELECT pid FROM pg_stat_wal_receiver")
+                            .mapTo(Integer.class)
+                            .list()
+                            .isEmpty());
             feed.poll("busy", 5).poll("quiet", 5).poll("late", 10);
 
             primary.close();

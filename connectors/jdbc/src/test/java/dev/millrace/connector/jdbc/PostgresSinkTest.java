@@ -257,13 +257,14 @@ class PostgresSinkTest extends SinkSuite {
         JdbcSinkTask task = sink.start(Worker.strict());
         task.put(List.of(order(0, 1, "axe", 2)));
         task.stop();
-        Jdbi.create(sink.url).useHandle(handle -> org.awaitility.Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> handle.createQuery("SELECT COUNT(*) FROM pg_stat_activity WHERE application_name ="
-                                + " 'millrace' AND datname = current_database()")
-                        .mapTo(long.class)
-                        .one()
-                        .equals(0L)));
+        Jdbi.create(sink.url)
+                .useHandle(handle -> org.awaitility.Awaitility.await()
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> handle.createQuery("SELECT COUNT(*) FROM pg_stat_activity WHERE application_name ="
+                                        + " 'millrace' AND datname = current_database()")
+                                .mapTo(long.class)
+                                .one()
+                                .equals(0L)));
     }
 
     @ParameterizedTest

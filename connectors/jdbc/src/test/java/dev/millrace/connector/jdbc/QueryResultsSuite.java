@@ -207,8 +207,9 @@ abstract class QueryResultsSuite {
         run();
 
         assertThat(sink.texts("SELECT * FROM sums")).containsExactlyInAnyOrder("1 5", "2 6");
-        assertThat(indexes()).isEqualTo(made).allSatisfy((name, unique) -> assertThat(unique)
-                .hasSize(1));
+        assertThat(indexes())
+                .isEqualTo(made)
+                .allSatisfy((name, unique) -> assertThat(unique).hasSize(1));
     }
 
     @Test

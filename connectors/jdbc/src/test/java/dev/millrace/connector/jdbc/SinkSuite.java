@@ -344,8 +344,9 @@ abstract class SinkSuite {
         sink.database.execute("CREATE TABLE orders (id BIGINT, price DECIMAL(10, 2), placed TIMESTAMP)");
         sink.start(tolerant).put(List.of(plain(0, Map.of("id", 7, "price", "1.50", "placed", 1_498_867_200_000L))));
         assertThat(tolerant.reasons).isEmpty();
-        assertThat(sink.texts("SELECT id, price FROM orders")).singleElement().satisfies(row -> assertThat(row)
-                .startsWith("7 1.5"));
+        assertThat(sink.texts("SELECT id, price FROM orders"))
+                .singleElement()
+                .satisfies(row -> assertThat(row).startsWith("7 1.5"));
     }
 
     @Test

@@ -92,19 +92,18 @@ final class Database implements AutoCloseable {
 
     /** Returns the declared type of a table's column; null without the table. */
     String columnType(String table) throws SQLException {
-        String query =
-                switch (product) {
-                    case POSTGRESQL ->
-                        "SELECT format_type(atttypid, atttypmod) FROM pg_attribute"
-                                + " WHERE attrelid = to_regclass('%s') AND attname = '%s'";
-                    case MARIADB ->
-                        "SELECT column_type FROM information_schema.columns"
-                                + " WHERE table_schema = DATABASE() AND table_name = '%s' AND column_name = '%s'";
-                    case SQLITE -> "SELECT type FROM pragma_table_info('%s') WHERE name = '%s'";
-                    case H2 ->
-                        "SELECT DATA_TYPE_SQL('PUBLIC', table_name, 'TABLE', dtd_identifier)"
-                                + " FROM information_schema.columns WHERE table_name = '%s' AND column_name = '%s'";
-                };
+        String query = switch (product) {
+            case POSTGRESQL ->
+                "SELECT format_type(atttypid, atttypmod) FROM pg_attribute"
+                        + " WHERE attrelid = to_regclass('%s') AND attname = '%s'";
+            case MARIADB ->
+                "SELECT column_type FROM information_schema.columns"
+                        + " WHERE table_schema = DATABASE() AND table_name = '%s' AND column_name = '%s'";
+            case SQLITE -> "SELECT type FROM pragma_table_info('%s') WHERE name = '%s'";
+            case H2 ->
+                "SELECT DATA_TYPE_SQL('PUBLIC', table_name, 'TABLE', dtd_identifier)"
+                        + " FROM information_schema.columns WHERE table_name = '%s' AND column_name = '%s'";
+        };
         List<String> types = new ArrayList<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(query.formatted(table, COLUMN))) {

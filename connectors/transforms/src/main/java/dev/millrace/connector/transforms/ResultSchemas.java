@@ -73,9 +73,10 @@ final class ResultSchemas {
                                     && fits(entry.getValue(), schema.valueSchema()));
                 case STRUCT ->
                     map.size() == schema.fields().size()
-                            && schema.fields().stream().allMatch(field -> Optional.ofNullable(map.get(field.name()))
-                                    .filter(item -> fits(item, field.schema()))
-                                    .isPresent());
+                            && schema.fields().stream()
+                                    .allMatch(field -> Optional.ofNullable(map.get(field.name()))
+                                            .filter(item -> fits(item, field.schema()))
+                                            .isPresent());
                 default -> false;
             };
         }

@@ -182,40 +182,39 @@ public final class StraightComputation {
             return null;
         }
         try {
-            Tweet tweet =
-                    switch (layout) {
-                        case "crisislex" -> {
-                            Long id = id(row.get(header.indexOf("tweet id")).replace("'", ""));
-                            yield new Tweet(id, snowflakeTime(id), null, row.get(header.indexOf("tweet")), 0, 0);
-                        }
-                        case "mayweather" ->
-                            new Tweet(
-                                    id(row.get(header.indexOf("id"))),
-                                    time(row.get(header.indexOf("created_at")), "uuuu-MM-dd HH:mm:ss"),
-                                    row.get(header.indexOf("screen_name")),
-                                    row.get(header.indexOf("text")),
-                                    0,
-                                    0);
-                        case "twitter-ratio" ->
-                            new Tweet(
-                                    null,
-                                    time(row.get(header.indexOf("created_at")), "M/d/uu H:mm"),
-                                    row.get(header.indexOf("user")),
-                                    row.get(header.indexOf("text")),
-                                    number(row.get(header.indexOf("favorites"))),
-                                    number(row.get(header.indexOf("replies"))));
-                        case "sample" ->
-                            new Tweet(
-                                    id(row.get(header.indexOf("id"))),
-                                    OffsetDateTime.parse(row.get(header.indexOf("created_at")))
-                                            .toInstant()
-                                            .toEpochMilli(),
-                                    row.get(header.indexOf("user")),
-                                    row.get(header.indexOf("text")),
-                                    number(row.get(header.indexOf("likes"))),
-                                    number(row.get(header.indexOf("replies"))));
-                        default -> throw new IllegalArgumentException("no layout '" + layout + "'");
-                    };
+            Tweet tweet = switch (layout) {
+                case "crisislex" -> {
+                    Long id = id(row.get(header.indexOf("tweet id")).replace("'", ""));
+                    yield new Tweet(id, snowflakeTime(id), null, row.get(header.indexOf("tweet")), 0, 0);
+                }
+                case "mayweather" ->
+                    new Tweet(
+                            id(row.get(header.indexOf("id"))),
+                            time(row.get(header.indexOf("created_at")), "uuuu-MM-dd HH:mm:ss"),
+                            row.get(header.indexOf("screen_name")),
+                            row.get(header.indexOf("text")),
+                            0,
+                            0);
+                case "twitter-ratio" ->
+                    new Tweet(
+                            null,
+                            time(row.get(header.indexOf("created_at")), "M/d/uu H:mm"),
+                            row.get(header.indexOf("user")),
+                            row.get(header.indexOf("text")),
+                            number(row.get(header.indexOf("favorites"))),
+                            number(row.get(header.indexOf("replies"))));
+                case "sample" ->
+                    new Tweet(
+                            id(row.get(header.indexOf("id"))),
+                            OffsetDateTime.parse(row.get(header.indexOf("created_at")))
+                                    .toInstant()
+                                    .toEpochMilli(),
+                            row.get(header.indexOf("user")),
+                            row.get(header.indexOf("text")),
+                            number(row.get(header.indexOf("likes"))),
+                            number(row.get(header.indexOf("replies"))));
+                default -> throw new IllegalArgumentException("no layout '" + layout + "'");
+            };
             return tweet.createdAt() < 0 ? null : tweet;
         } catch (NumberFormatException | DateTimeException | NullPointerException e) {
             return null;

@@ -85,8 +85,9 @@ public final class SchemaCleanup {
     }
 
     private boolean hasSetting(String pattern) {
-        return configs.stream().flatMap(config -> config.entrySet().stream()).anyMatch(setting -> setting.toString()
-                .matches("(?i)" + pattern));
+        return configs.stream()
+                .flatMap(config -> config.entrySet().stream())
+                .anyMatch(setting -> setting.toString().matches("(?i)" + pattern));
     }
 
     private Collection<Map<String, String>> registries() {

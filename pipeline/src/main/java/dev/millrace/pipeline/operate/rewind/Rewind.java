@@ -323,8 +323,10 @@ public final class Rewind {
     private Set<String> recordedTopics(String topologies) {
         Set<String> topics = new TreeSet<>(Set.of(topologies));
         try (var reader = worker.worker().committedReader()) {
-            reader.forEach(topologies, record -> TopicRole.decode(new String(record.value(), StandardCharsets.UTF_8))
-                    .forEach(role -> topics.add(role.topic())));
+            reader.forEach(
+                    topologies,
+                    record -> TopicRole.decode(new String(record.value(), StandardCharsets.UTF_8))
+                            .forEach(role -> topics.add(role.topic())));
         }
         return topics;
     }

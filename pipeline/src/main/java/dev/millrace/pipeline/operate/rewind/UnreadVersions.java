@@ -93,8 +93,8 @@ final class UnreadVersions {
                     .flatMap(topic -> reader.partitions(topic).stream())
                     .toList();
             endsOfStates(sink, reader.ends(partitions))
-                    .forEach(
-                            (partition, end) -> reader.read(partition, committed.getOrDefault(partition, 0L), first -> {
+                    .forEach((partition, end) ->
+                            reader.read(partition, committed.getOrDefault(partition, 0L), first -> {
                                 found.compareAndSet(false, first.offset() < end);
                                 return false;
                             }));

@@ -79,8 +79,9 @@ final class Inputs {
         for (SinkCheck sink : sinks) {
             sink.attempt(() -> {
                 chooseTopics(sink);
-                sourcesOf(sink.part).forEach(source -> readers.computeIfAbsent(source, absent -> new ArrayList<>())
-                        .add(sink));
+                sourcesOf(sink.part)
+                        .forEach(source -> readers.computeIfAbsent(source, absent -> new ArrayList<>())
+                                .add(sink));
             });
         }
         for (var source : readers.entrySet()) {
@@ -251,9 +252,11 @@ final class Inputs {
         }
 
         private List<SinkCheck> readers(String topic) {
-            return byTopic.computeIfAbsent(topic, absent -> sinks.stream()
-                    .filter(sink -> sink.part.reads(topic) && !sink.fromTopics.contains(topic))
-                    .toList());
+            return byTopic.computeIfAbsent(
+                    topic,
+                    absent -> sinks.stream()
+                            .filter(sink -> sink.part.reads(topic) && !sink.fromTopics.contains(topic))
+                            .toList());
         }
 
         @Override

@@ -73,8 +73,9 @@ final class Division {
         if (count > 1 && order.isEmpty() && !draft.get(ShortForm.PARTITIONS).isEmpty()) {
             draft.set(ShortForm.PARTITIONS, Integer.toString(count));
         }
-        divide(draft, () -> order.or(() -> needsOneReader(draft))
-                .or(() -> draft.end().divide(draft)));
+        divide(
+                draft,
+                () -> order.or(() -> needsOneReader(draft)).or(() -> draft.end().divide(draft)));
     }
 
     private Optional<Object> needsOneReader(SourceDraft draft) {
@@ -103,13 +104,17 @@ final class Division {
                 .filter(job -> !isQuery(job.getKey()))
                 .flatMap(job -> job.getValue().outputs().stream())
                 .anyMatch(topic -> draft.reads(Topics.one(topic)));
-        divide(draft, () -> reasonForOrder(draft.topics())
-                .or(() -> draft.has(Trait.ONE_WRITER) ? Optional.of("its target takes one writer") : Optional.empty())
-                .or(() -> readsJavaJob && draft.has(Trait.DATABASE)
-                        ? Optional.of("the columns for the keys of a job in Java are found from its rows")
-                        : Optional.empty())
-                .or(() ->
-                        draft.has(Trait.DATABASE) && followingMirrors().stream().anyMatch(draft::reads)
+        divide(
+                draft,
+                () -> reasonForOrder(draft.topics())
+                        .or(() -> draft.has(Trait.ONE_WRITER)
+                                ? Optional.of("its target takes one writer")
+                                : Optional.empty())
+                        .or(() -> readsJavaJob && draft.has(Trait.DATABASE)
+                                ? Optional.of("the columns for the keys of a job in Java are found from its rows")
+                                : Optional.empty())
+                        .or(() -> draft.has(Trait.DATABASE)
+                                        && followingMirrors().stream().anyMatch(draft::reads)
                                 ? Optional.of("its tables change together, as their source does")
                                 : Optional.empty()));
     }
@@ -121,8 +126,9 @@ final class Division {
             known = found.size();
             for (JobTopics job : jobs.values()) {
                 if (!job.inputPatterns().isEmpty()
-                        || job.inputs().stream().map(Topics::one).anyMatch(input -> found.stream()
-                                .anyMatch(input::overlaps))) {
+                        || job.inputs().stream()
+                                .map(Topics::one)
+                                .anyMatch(input -> found.stream().anyMatch(input::overlaps))) {
                     job.outputs().forEach(output -> found.add(Topics.one(output)));
                 }
             }

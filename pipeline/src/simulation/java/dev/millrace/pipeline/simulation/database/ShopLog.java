@@ -159,9 +159,10 @@ final class ShopLog implements ChangeLog {
         List<String> key = table.relation().primaryKey();
         boolean keepsKey = change.before() != null
                 && change.after() != null
-                && key.stream().allMatch(column -> change.before()
-                        .get(column)
-                        .equals(change.after().get(column)));
+                && key.stream()
+                        .allMatch(column -> change.before()
+                                .get(column)
+                                .equals(change.after().get(column)));
         return new LogEvent.Change(
                 table.name(),
                 change.before() == null || keepsKey ? null : read(change.before(), key, table.keys(), table),

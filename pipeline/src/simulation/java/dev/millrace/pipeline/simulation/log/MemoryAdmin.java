@@ -200,9 +200,13 @@ public final class MemoryAdmin {
     }
 
     public ListTopicsResult listTopics(ListTopicsOptions options) {
-        return result(ListTopicsResult.class, answer(options, () -> log.topics.values().stream()
-                .collect(Collectors.toMap(
-                        topic -> topic.name, topic -> new TopicListing(topic.name, topic.id, false)))));
+        return result(
+                ListTopicsResult.class,
+                answer(
+                        options,
+                        () -> log.topics.values().stream()
+                                .collect(Collectors.toMap(
+                                        topic -> topic.name, topic -> new TopicListing(topic.name, topic.id, false)))));
     }
 
     public DescribeTopicsResult describeTopics(TopicCollection topics, DescribeTopicsOptions options) {
@@ -305,9 +309,13 @@ public final class MemoryAdmin {
     }
 
     public ListGroupsResult listGroups(ListGroupsOptions options) {
-        return result(ListGroupsResult.class, answer(options, () -> groups().map(group -> new GroupListing(
-                        group.id, Optional.of(GroupType.CLASSIC), "consumer", Optional.of(group.state)))
-                .toList()));
+        return result(
+                ListGroupsResult.class,
+                answer(
+                        options,
+                        () -> groups().map(group -> new GroupListing(
+                                        group.id, Optional.of(GroupType.CLASSIC), "consumer", Optional.of(group.state)))
+                                .toList()));
     }
 
     public DescribeConsumerGroupsResult describeConsumerGroups(
@@ -418,12 +426,14 @@ public final class MemoryAdmin {
     /** Applies a change to each partition that exists. */
     private KafkaFuture<Map<TopicPartition, Errors>> changeEach(
             Set<TopicPartition> partitions, AbstractOptions<?> options, Function<TopicPartition, Errors> change) {
-        return answer(options, () -> partitions.stream()
-                .collect(Collectors.toMap(
-                        partition -> partition,
-                        partition -> log.find(partition) == null
-                                ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                                : change.apply(partition))));
+        return answer(
+                options,
+                () -> partitions.stream()
+                        .collect(Collectors.toMap(
+                                partition -> partition,
+                                partition -> log.find(partition) == null
+                                        ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+                                        : change.apply(partition))));
     }
 
     public FenceProducersResult fenceProducers(Collection<String> ids, FenceProducersOptions options) {

@@ -404,10 +404,13 @@ public class MemoryConsumer implements Consumer<byte[], byte[]> {
 
     @Override
     public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> times, Duration timeout) {
-        return ask(times.keySet(), timeout, id -> log.find(id)
-                .firstSince(times.get(id), positions.isolation)
-                .map(entry -> new OffsetAndTimestamp(entry.offset(), entry.timestamp()))
-                .orElse(null));
+        return ask(
+                times.keySet(),
+                timeout,
+                id -> log.find(id)
+                        .firstSince(times.get(id), positions.isolation)
+                        .map(entry -> new OffsetAndTimestamp(entry.offset(), entry.timestamp()))
+                        .orElse(null));
     }
 
     /** Has the two counts by which the product notices silent brokers. */

@@ -77,9 +77,10 @@ public final class MemoryLog {
     void delete(String name) {
         require(name);
         topics.remove(name);
-        groups.values().forEach(group -> group.offsets
-                .keySet()
-                .removeIf(partition -> partition.topic().equals(name)));
+        groups.values()
+                .forEach(group -> group.offsets
+                        .keySet()
+                        .removeIf(partition -> partition.topic().equals(name)));
         onTopicsChanged();
     }
 

@@ -113,15 +113,14 @@ public final class DetectedTypes {
             json.skipChildren();
             return known;
         }
-        long traits =
-                switch (json.currentToken()) {
-                    case VALUE_TRUE, VALUE_FALSE -> Traits.BOOLEAN;
-                    case VALUE_STRING -> Traits.TEXT;
-                    case START_ARRAY -> Traits.ARRAY;
-                    case START_OBJECT -> Traits.OBJECT;
-                    case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> NumberTraits.of(json);
-                    default -> Traits.NONE;
-                };
+        long traits = switch (json.currentToken()) {
+            case VALUE_TRUE, VALUE_FALSE -> Traits.BOOLEAN;
+            case VALUE_STRING -> Traits.TEXT;
+            case START_ARRAY -> Traits.ARRAY;
+            case START_OBJECT -> Traits.OBJECT;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> NumberTraits.of(json);
+            default -> Traits.NONE;
+        };
         boolean holds = (known.traits() | traits) == known.traits() || Traits.isMixed(known.traits());
         TypeTree type = holds ? known : widened(known, traits);
         if (traits == Traits.OBJECT && type.traits() == traits) {

@@ -135,10 +135,11 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
 
     /** Shows this as a warning or note of the connector or task whose thread calls, and logs it in the name of the calling class. */
     public void raise() {
-        String caller = StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .filter(name -> !name.startsWith(Problem.class.getPackageName()) && !name.startsWith("java."))
-                .findFirst()
-                .orElse(""));
+        String caller = StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .filter(name -> !name.startsWith(Problem.class.getPackageName()) && !name.startsWith("java."))
+                        .findFirst()
+                        .orElse(""));
         if (note) {
             WarningListener.OF_THREAD.get().onNoted(this, LoggerFactory.getLogger(caller));
         } else {

@@ -201,11 +201,13 @@ class ConfluentClientsIT {
                         "errors.deadletterqueue.topic.name", "refused",
                         "errors.deadletterqueue.context.headers.enable", "true"));
 
-        await().atMost(Program.PATIENCE).untilAsserted(() -> assertThat(
-                        call("GET", "/connectors/refusing/dead-letters/0:0", "")
-                                .path("value")
-                                .asText())
-                .isEqualTo("{\"id\":1,\"amount\":-12.50,\"placed\":\"2026-03-01T10:00:00.123Z\",\"note\":\"Größe\"}"));
+        await().atMost(Program.PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(call("GET", "/connectors/refusing/dead-letters/0:0", "")
+                                        .path("value")
+                                        .asText())
+                                .isEqualTo(
+                                        "{\"id\":1,\"amount\":-12.50,\"placed\":\"2026-03-01T10:00:00.123Z\",\"note\":\"Größe\"}"));
     }
 
     private static void exchange(String topic, String interpreter, String script, Map<String, String> environment)

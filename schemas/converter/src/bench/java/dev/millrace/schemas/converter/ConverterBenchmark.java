@@ -68,9 +68,11 @@ class ConverterBenchmark {
         Arrays.setAll(rows, ConverterBenchmark::order);
 
         Object[] records = measure("converter writes", i -> converter.fromConnectData(TOPIC, headers, ORDER, rows[i]));
-        Object[] structs = measure("converter reads", i -> converter
-                .toConnectData(TOPIC, headers, (byte[]) records[i])
-                .value());
+        Object[] structs = measure(
+                "converter reads",
+                i -> converter
+                        .toConnectData(TOPIC, headers, (byte[]) records[i])
+                        .value());
         assertThat(structs).isEqualTo(rows);
 
         var avro = new org.apache.avro.Schema.Parser()

@@ -138,17 +138,16 @@ final class HttpRegistry implements Registry {
     }
 
     static RegistryRefusedException refusal(Answer answer, String request) {
-        String remedy =
-                switch (answer.status()) {
-                    case 401 ->
-                        "set a valid login in basic.auth.user.info with basic.auth.credentials.source=USER_INFO,"
-                                + " in sasl.jaas.config with SASL_INHERIT, or in bearer.auth.token";
-                    case 403 -> "check the rights of the login, and the host name in " + RegistryConfig.URL;
-                    case 409 ->
-                        "undo that change (in Avro, give a new field a default), or change the subject's compatibility level";
-                    case 413, 422 -> "correct the schema, or the subject's mode";
-                    default -> "check that " + RegistryConfig.URL + " names a schema registry";
-                };
+        String remedy = switch (answer.status()) {
+            case 401 ->
+                "set a valid login in basic.auth.user.info with basic.auth.credentials.source=USER_INFO,"
+                        + " in sasl.jaas.config with SASL_INHERIT, or in bearer.auth.token";
+            case 403 -> "check the rights of the login, and the host name in " + RegistryConfig.URL;
+            case 409 ->
+                "undo that change (in Avro, give a new field a default), or change the subject's compatibility level";
+            case 413, 422 -> "correct the schema, or the subject's mode";
+            default -> "check that " + RegistryConfig.URL + " names a schema registry";
+        };
         return new RegistryRefusedException(
                 "the schema registry at " + answer.from() + " refuses " + request + " (" + reason(answer) + "): "
                         + remedy,

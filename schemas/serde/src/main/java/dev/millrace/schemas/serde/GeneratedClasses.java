@@ -28,12 +28,11 @@ final class GeneratedClasses extends SpecificData {
     static @Nullable Class<?> find(Schema schema, ClassLoader loader) {
         try {
             Class<?> type = Class.forName(getClassName(schema), false, loader);
-            boolean generated =
-                    switch (schema.getType()) {
-                        case RECORD -> SpecificRecord.class.isAssignableFrom(type);
-                        case FIXED -> SpecificFixed.class.isAssignableFrom(type);
-                        default -> type.isEnum();
-                    };
+            boolean generated = switch (schema.getType()) {
+                case RECORD -> SpecificRecord.class.isAssignableFrom(type);
+                case FIXED -> SpecificFixed.class.isAssignableFrom(type);
+                default -> type.isEnum();
+            };
             return generated ? type : null;
         } catch (ClassNotFoundException e) {
             return null;

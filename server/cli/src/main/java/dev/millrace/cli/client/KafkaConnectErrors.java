@@ -13,13 +13,12 @@ final class KafkaConnectErrors {
 
     /** The tasks of a connector may need a moment to end after its status says STOPPED. */
     private static Code code(int status, String message) {
-        boolean isBusy =
-                switch (status) {
-                    case 400 -> message.contains("in the STOPPED state");
-                    case 409 -> message.contains("Cannot complete request");
-                    case 500 -> message.contains("a rebalance is expected") || message.contains("stopped completely");
-                    default -> false;
-                };
+        boolean isBusy = switch (status) {
+            case 400 -> message.contains("in the STOPPED state");
+            case 409 -> message.contains("Cannot complete request");
+            case 500 -> message.contains("a rebalance is expected") || message.contains("stopped completely");
+            default -> false;
+        };
         if (isBusy) {
             return Code.BUSY;
         }

@@ -96,29 +96,26 @@ public record Description(
         Optional<StatusDetails.Part> task = detailsOf(part).filter(own -> own.id() != null);
         Optional<Activity.Flow> flow = task.map(own -> own.activity().flow());
         Optional<Activity.Job> job = task.map(own -> own.activity().job());
-        Optional<?> cell =
-                switch (column) {
-                    case "part" -> Optional.of(status.label(part));
-                    case "state" -> Optional.of(condition(part).stateOr(state(part)));
-                    case "worker" -> Optional.of(part.workerId());
-                    case "records" -> flow.map(Activity.Flow::records);
-                    case "per second" -> flow.map(own -> Math.round(own.recordsPerSecond()));
-                    case "written" -> job.map(Activity.Job::produced);
-                    case "late" -> job.map(own -> own.dropped().late());
-                    case "unmatched" -> job.map(own -> own.dropped().unmatched());
-                    case "invalid" -> job.map(own -> own.dropped().invalid());
-                    case "failed" -> flow.map(Activity.Flow::failedRecords);
-                    case "standbys" ->
-                        standbys(part)
-                                .map(own -> own.tasks()
-                                        + (own.warmingUp() == 0 ? "" : " (" + own.warmingUp() + " warming up)"));
-                    case "standby lag" -> standbys(part).map(JobFigures.Standbys::lag);
-                    case "lag" ->
-                        part.id() == null
-                                ? Optional.ofNullable(details).map(StatusDetails::lag)
-                                : flow.map(Activity.Flow::lag);
-                    default -> task.map(StatusDetails.Part::msSinceProgress).map(ms -> ms / 1000 + " s ago");
-                };
+        Optional<?> cell = switch (column) {
+            case "part" -> Optional.of(status.label(part));
+            case "state" -> Optional.of(condition(part).stateOr(state(part)));
+            case "worker" -> Optional.of(part.workerId());
+            case "records" -> flow.map(Activity.Flow::records);
+            case "per second" -> flow.map(own -> Math.round(own.recordsPerSecond()));
+            case "written" -> job.map(Activity.Job::produced);
+            case "late" -> job.map(own -> own.dropped().late());
+            case "unmatched" -> job.map(own -> own.dropped().unmatched());
+            case "invalid" -> job.map(own -> own.dropped().invalid());
+            case "failed" -> flow.map(Activity.Flow::failedRecords);
+            case "standbys" ->
+                standbys(part)
+                        .map(own ->
+                                own.tasks() + (own.warmingUp() == 0 ? "" : " (" + own.warmingUp() + " warming up)"));
+            case "standby lag" -> standbys(part).map(JobFigures.Standbys::lag);
+            case "lag" ->
+                part.id() == null ? Optional.ofNullable(details).map(StatusDetails::lag) : flow.map(Activity.Flow::lag);
+            default -> task.map(StatusDetails.Part::msSinceProgress).map(ms -> ms / 1000 + " s ago");
+        };
         return cell.map(String::valueOf).orElse("");
     }
 

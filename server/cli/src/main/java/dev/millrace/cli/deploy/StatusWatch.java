@@ -84,9 +84,11 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
     /** Returns the notes that a connector has made so far. */
     public List<String> notes(String connector) {
         return NoteText.paragraph(
-                connector, new Connectors(client).details(connector).stream().flatMap(answer -> RestClient.as(
-                                answer, StatusDetails.class)
-                        .presentProblems()));
+                connector,
+                new Connectors(client)
+                        .details(connector).stream()
+                                .flatMap(answer -> RestClient.as(answer, StatusDetails.class)
+                                        .presentProblems()));
     }
 
     private Observed worded(Observed outcome) {

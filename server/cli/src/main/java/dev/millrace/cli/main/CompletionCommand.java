@@ -42,12 +42,11 @@ final class CompletionCommand extends Command {
         }
         String shell =
                 invocation.argument().orElseThrow(() -> new UsageException("no shell given: expected bash or zsh"));
-        CompletionScript script =
-                switch (shell) {
-                    case "bash" -> new BashCompletion();
-                    case "zsh" -> new ZshCompletion();
-                    default -> throw new UsageException("no completion for " + shell + ": expected bash or zsh");
-                };
+        CompletionScript script = switch (shell) {
+            case "bash" -> new BashCompletion();
+            case "zsh" -> new ZshCompletion();
+            default -> throw new UsageException("no completion for " + shell + ": expected bash or zsh");
+        };
         invocation.out().print(script.of(Commands.tree()));
         return 0;
     }

@@ -39,8 +39,11 @@ final class LiveView {
                 Map<String, String> config = connector.config();
                 if (view.intervalMs() != null && Part.isSink(config) && view.sharesDatabaseWith(config)) {
                     QueryView database = QueryView.of(view, part, loaders);
-                    views.add(new LiveView(view.title(), connector.label(), view.intervalMs(), () -> database.rows()
-                            .orElse("")));
+                    views.add(new LiveView(
+                            view.title(),
+                            connector.label(),
+                            view.intervalMs(),
+                            () -> database.rows().orElse("")));
                     break;
                 }
             }

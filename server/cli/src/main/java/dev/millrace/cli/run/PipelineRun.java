@@ -226,9 +226,15 @@ public final class PipelineRun {
                     untilDone);
             // The sink has released an embedded database by now, or shares its driver with the queries.
             var configured = new ConfiguredPlugins(worker, plugins);
-            return Summary.addTo(report, part.whole(), cluster != null, view -> QueryView.of(
-                            view, part, user -> configured.connector(user).loader())
-                    .render());
+            return Summary.addTo(
+                    report,
+                    part.whole(),
+                    cluster != null,
+                    view -> QueryView.of(
+                                    view,
+                                    part,
+                                    user -> configured.connector(user).loader())
+                            .render());
         }
     }
 

@@ -144,8 +144,9 @@ record RunSession(
         }
         return change.job()
                 ? change.outdatesResults()
-                : change.settings().stream().anyMatch(setting -> !Set.of(StartAfter.SETTING, FormerRows.SETTING)
-                        .contains(setting.name()));
+                : change.settings().stream()
+                        .anyMatch(setting ->
+                                !Set.of(StartAfter.SETTING, FormerRows.SETTING).contains(setting.name()));
     }
 
     /** Returns the parts for operations. They run as the file has them. */

@@ -135,9 +135,10 @@ class SecuredClusterTest {
         assertThat(HoldingSink.WRITTEN).contains("c=1");
         assertThat(output.toString()).doesNotContain(PASSWORD);
         try (Stream<Path> files = Files.walk(data)) {
-            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(
-                            Files.readString(file, ISO_8859_1))
-                    .doesNotContain(PASSWORD));
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file ->
+                            assertThat(Files.readString(file, ISO_8859_1)).doesNotContain(PASSWORD));
         }
     }
 

@@ -71,10 +71,11 @@ class SinkTakeoverTest {
 
             server.connectWorker().put("copy", SINK);
 
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(members(admin))
-                    .flatMap(member -> member.assignment().topicPartitions())
-                    .map(TopicPartition::topic)
-                    .containsExactlyInAnyOrder("shop-a", "shop-b"));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(members(admin))
+                            .flatMap(member -> member.assignment().topicPartitions())
+                            .map(TopicPartition::topic)
+                            .containsExactlyInAnyOrder("shop-a", "shop-b"));
         }
     }
 

@@ -38,10 +38,12 @@ class HelpTest {
         help.printOverview(Commands.tasks());
 
         List<String> lines = out.toString().lines().toList();
-        assertThat(lines).hasSizeLessThan(24).allSatisfy(line -> assertThat(line)
-                .hasSizeLessThanOrEqualTo(80));
-        assertThat(Commands.tree().commands()).allSatisfy(command -> assertThat(out.toString())
-                .containsPattern("(?m)(  |^.{37}|, )" + command.name().replace(" ", " \\S*\\b") + "\\b"));
+        assertThat(lines)
+                .hasSizeLessThan(24)
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+        assertThat(Commands.tree().commands())
+                .allSatisfy(command -> assertThat(out.toString())
+                        .containsPattern("(?m)(  |^.{37}|, )" + command.name().replace(" ", " \\S*\\b") + "\\b"));
     }
 
     @Test

@@ -160,15 +160,17 @@ class MonitoringTest {
     }
 
     private static void awaitValue(String query, double expected) {
-        await().pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(() -> assertThat(prometheus.query(query))
-                .as(query)
-                .containsExactly(expected));
+        await().pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(prometheus.query(query)).as(query).containsExactly(expected));
     }
 
     private static void awaitData(String query) {
-        await().pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(() -> assertThat(prometheus.query(query))
-                .as(query)
-                .isNotEmpty());
+        await().pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(prometheus.query(query)).as(query).isNotEmpty());
     }
 
     @Test

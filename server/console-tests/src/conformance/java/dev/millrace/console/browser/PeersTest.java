@@ -118,10 +118,11 @@ class PeersTest extends BrowserCase {
                                     .found()
                                     .rows())
                             .hasSize(1);
-                    assertThat(List.of("0", "1")).allSatisfy(key -> assertThat(
-                                    lookUp(console, key).found().rows())
-                            .extracting(StoreRows.Row::key, StoreRows.Row::value)
-                            .containsExactly(tuple(key, "1")));
+                    assertThat(List.of("0", "1"))
+                            .allSatisfy(key -> assertThat(
+                                            lookUp(console, key).found().rows())
+                                    .extracting(StoreRows.Row::key, StoreRows.Row::value)
+                                    .containsExactly(tuple(key, "1")));
                     assertThat(lookUp(console, "2"))
                             .matches(answer ->
                                     answer.settled() && answer.found().rows().isEmpty());
@@ -130,11 +131,12 @@ class PeersTest extends BrowserCase {
         long earlierMs = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
         server.send(List.of(record(0, earlierMs), record(1, earlierMs)));
 
-        await().untilAsserted(() -> assertThat(CONSOLES).allSatisfy(console -> assertThat(
-                        JobDetails.of(LocalJob.find(console.worker(), "peers"), new Peers(console))
-                                .dropped())
-                .extracting(DroppedRecords.Tally::count)
-                .containsExactly(2L)));
+        await().untilAsserted(() -> assertThat(CONSOLES)
+                .allSatisfy(console -> assertThat(
+                                JobDetails.of(LocalJob.find(console.worker(), "peers"), new Peers(console))
+                                        .dropped())
+                        .extracting(DroppedRecords.Tally::count)
+                        .containsExactly(2L)));
     }
 
     private static <A> Peers.Answers<A> askSecond(Question<A> question) {

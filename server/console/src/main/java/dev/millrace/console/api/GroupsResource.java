@@ -132,9 +132,12 @@ public final class GroupsResource {
     @Needs(HttpRole.OPERATE)
     public GroupSummary delete(@Context Caller caller, @QueryParam("name") @Nullable String group) {
         String name = Parameters.required("name", group);
-        return change(caller, name, List.of(Right.onGroup(AclOperation.DELETE, name)), false, changes -> changes.delete(
-                        List.of(name))
-                .get(0));
+        return change(
+                caller,
+                name,
+                List.of(Right.onGroup(AclOperation.DELETE, name)),
+                false,
+                changes -> changes.delete(List.of(name)).get(0));
     }
 
     /** Returns the topics that the page shows. The brokers would hide some from the user, and a reset would leave those out. */

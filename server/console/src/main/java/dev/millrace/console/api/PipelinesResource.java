@@ -63,11 +63,13 @@ public final class PipelinesResource {
     public @Nullable Aged<List<PipelineSummary>> list(@Context Caller caller) {
         // The page would ask for the graph of a pipeline that it has just deleted.
         Set<String> present = context.worker().connectors();
-        return answer(SharedCluster.deadline(), all -> all.stream()
-                .filter(pipeline -> pipeline.parts().stream().anyMatch(part -> present.contains(part.name())))
-                .map(pipeline -> PipelineSummary.of(shown(caller, pipeline)))
-                .sorted(PipelineSummary.WORST_FIRST)
-                .toList());
+        return answer(
+                SharedCluster.deadline(),
+                all -> all.stream()
+                        .filter(pipeline -> pipeline.parts().stream().anyMatch(part -> present.contains(part.name())))
+                        .map(pipeline -> PipelineSummary.of(shown(caller, pipeline)))
+                        .sorted(PipelineSummary.WORST_FIRST)
+                        .toList());
     }
 
     @GET
@@ -94,11 +96,13 @@ public final class PipelinesResource {
     @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<TableVerdict>> tables(@QueryParam("name") @Nullable String name) {
         // The page of a deleted pipeline gets its refusal from the graph.
-        return answer(SharedCluster.deadline(), all -> all.stream()
-                .filter(pipeline -> Objects.equals(pipeline.name(), name))
-                .flatMap(pipeline -> pipeline.tables().stream())
-                .filter(table -> table.table() != null)
-                .toList());
+        return answer(
+                SharedCluster.deadline(),
+                all -> all.stream()
+                        .filter(pipeline -> Objects.equals(pipeline.name(), name))
+                        .flatMap(pipeline -> pipeline.tables().stream())
+                        .filter(table -> table.table() != null)
+                        .toList());
     }
 
     @GET
@@ -106,11 +110,13 @@ public final class PipelinesResource {
     @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<Lineage>> lineage(@QueryParam("name") @Nullable String name) {
         PlanImage image = context.worker().worker().storage().plan().image();
-        return answer(SharedCluster.deadline(), all -> find(all, name).parts().stream()
-                .filter(part -> part.type() == ConnectorType.JOB)
-                .flatMap(job -> Stream.ofNullable(image.connector(job.name()))
-                        .flatMap(plan -> Lineage.of(job.wiring(), plan.config())))
-                .toList());
+        return answer(
+                SharedCluster.deadline(),
+                all -> find(all, name).parts().stream()
+                        .filter(part -> part.type() == ConnectorType.JOB)
+                        .flatMap(job -> Stream.ofNullable(image.connector(job.name()))
+                                .flatMap(plan -> Lineage.of(job.wiring(), plan.config())))
+                        .toList());
     }
 
     /**

@@ -151,8 +151,11 @@ public final class TopicsResource {
     @DELETE
     @Needs(HttpRole.OPERATE)
     public TopicChanges.Removed delete(@Context Caller caller, @QueryParam("name") @Nullable String topic) {
-        return change(caller, topic, List.of(AclOperation.DELETE), (changes, name) -> changes.delete(List.of(name))
-                .get(0));
+        return change(
+                caller,
+                topic,
+                List.of(AclOperation.DELETE),
+                (changes, name) -> changes.delete(List.of(name)).get(0));
     }
 
     private <T> @Nullable Aged<T> shared(Snapshots<T> snapshots, @Nullable String topic, AclOperation needed) {

@@ -54,8 +54,9 @@ final class Pages {
     /** Returns the sets of connected parts, in the order of their first parts. Dead letters connect no parts. */
     private static List<List<Part>> components(List<Part> parts) {
         Map<String, List<Part>> byTopic = new HashMap<>();
-        parts.forEach(part -> topics(part).forEach(topic -> byTopic.computeIfAbsent(topic, name -> new ArrayList<>())
-                .add(part)));
+        parts.forEach(part -> topics(part)
+                .forEach(topic -> byTopic.computeIfAbsent(topic, name -> new ArrayList<>())
+                        .add(part)));
         Set<String> seen = new HashSet<>();
         List<List<Part>> components = new ArrayList<>();
         for (Part first : parts) {

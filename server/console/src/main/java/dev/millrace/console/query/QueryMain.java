@@ -48,8 +48,10 @@ public final class QueryMain {
 
     public static void main(String[] arguments) throws IOException {
         LogManager.getLogManager().reset(); // Errors reach the page, and may quote records.
-        ProcessHandle.current().parent().ifPresent(server -> server.onExit()
-                .thenRun(() -> Runtime.getRuntime().halt(1)));
+        ProcessHandle.current()
+                .parent()
+                .ifPresent(server ->
+                        server.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
         new QueryMain().serve();
     }
 

@@ -122,8 +122,11 @@ public final class Records implements AutoCloseable {
     /** Returns a record with its whole texts, up to the size that the console decodes. */
     public ShownRecord one(Identity reader, String topic, int partition, long offset, Search.View view) {
         var query = new Scan.Query(topic, partition, record -> true, 1);
-        List<ConsumerRecord<byte[], byte[]>> found =
-                read(reader, topic, view, consumer -> scan(consumer, query, new Start.AtOffset(offset))
+        List<ConsumerRecord<byte[], byte[]>> found = read(
+                reader,
+                topic,
+                view,
+                consumer -> scan(consumer, query, new Start.AtOffset(offset))
                         .next(1)
                         .records());
         if (found.isEmpty() || found.get(0).offset() != offset) {
@@ -138,10 +141,11 @@ public final class Records implements AutoCloseable {
     public List<ShownColumn> columns(Identity reader, String topic) {
         var query = new Scan.Query(topic, null, record -> record.value() != null, 1);
         var view = new Search.View(Format.AUTO, Format.AUTO, false);
-        List<ConsumerRecord<byte[], byte[]>> newest =
-                read(reader, topic, view, consumer -> scan(consumer, query, new Start.Newest())
-                        .next(1)
-                        .records());
+        List<ConsumerRecord<byte[], byte[]>> newest = read(
+                reader,
+                topic,
+                view,
+                consumer -> scan(consumer, query, new Start.Newest()).next(1).records());
         return newest.isEmpty() ? List.of() : decode(newest.get(0), this::columnsOf);
     }
 

@@ -48,10 +48,13 @@ public final class WebFiles {
         if (!PATH.matcher(name).matches() || name.contains("//")) {
             return Optional.empty();
         }
-        return Optional.ofNullable(found.computeIfAbsent(name, same -> text(name)
-                .map(text -> name.equals(IndexPage.NAME) ? IndexPage.of(text, versionFolder, WebFiles::text) : text)
-                .map(text -> WebFile.of(name, text.getBytes(UTF_8)))
-                .orElse(null)));
+        return Optional.ofNullable(found.computeIfAbsent(
+                name,
+                same -> text(name)
+                        .map(text ->
+                                name.equals(IndexPage.NAME) ? IndexPage.of(text, versionFolder, WebFiles::text) : text)
+                        .map(text -> WebFile.of(name, text.getBytes(UTF_8)))
+                        .orElse(null)));
     }
 
     /** Nodes with the same jars have the same version. Files in a folder may change, so each start has its own. */

@@ -70,12 +70,11 @@ public record Setting(
     }
 
     static Setting of(ConfigEntry entry, ConfigResource.Type owner) {
-        boolean changed =
-                switch (owner) {
-                    case TOPIC -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
-                    case GROUP -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG;
-                    default -> !entry.isDefault();
-                };
+        boolean changed = switch (owner) {
+            case TOPIC -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+            case GROUP -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG;
+            default -> !entry.isDefault();
+        };
         String inherited = entry.synonyms().stream()
                 // A synonym with another unit, such as log.retention.hours, would be misread.
                 .filter(synonym -> synonym.source() != entry.source() && synonym.value() != null)

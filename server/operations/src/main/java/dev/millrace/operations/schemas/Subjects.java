@@ -233,11 +233,13 @@ public final class Subjects {
         if (!candidate.type().equals(StoredSchema.AVRO)) {
             json.put("schemaType", candidate.type());
         }
-        candidate.references().forEach(reference -> json.withArray("references")
-                .addObject()
-                .put("name", reference.name())
-                .put("subject", reference.subject())
-                .put("version", reference.version()));
+        candidate
+                .references()
+                .forEach(reference -> json.withArray("references")
+                        .addObject()
+                        .put("name", reference.name())
+                        .put("subject", reference.subject())
+                        .put("version", reference.version()));
         return json;
     }
 

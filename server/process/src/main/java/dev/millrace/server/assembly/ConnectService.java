@@ -143,11 +143,13 @@ class ConnectService {
         connect.putIfAbsent(WorkerConfig.EXACTLY_ONCE_SOURCE, "enabled");
         if (settings.has(Role.BROKER)) {
             // The name has no number of a partition, so the broker leaves the folder alone.
-            connect.computeIfAbsent(JobSettings.STATE_DIR, key -> BrokerConfig.parse(settings.broker())
-                    .logDirs()
-                    .get(0)
-                    .resolve("jobs")
-                    .toString());
+            connect.computeIfAbsent(
+                    JobSettings.STATE_DIR,
+                    key -> BrokerConfig.parse(settings.broker())
+                            .logDirs()
+                            .get(0)
+                            .resolve("jobs")
+                            .toString());
         }
         return connect;
     }

@@ -51,10 +51,15 @@ public final class Route {
      * @param operations for the list of routes, such as {@code GET /health}
      */
     Route open(String... operations) {
-        return new Route(requests, threads, handler, true, () -> Stream.of(operations)
-                .map(operation -> operation.split(" ", 2))
-                .map(parts -> Rule.of(parts[0], parts[1], null))
-                .toList());
+        return new Route(
+                requests,
+                threads,
+                handler,
+                true,
+                () -> Stream.of(operations)
+                        .map(operation -> operation.split(" ", 2))
+                        .map(parts -> Rule.of(parts[0], parts[1], null))
+                        .toList());
     }
 
     /** Returns a route that processes {@code runningMax} requests at a time, and refuses those beyond its queue. */

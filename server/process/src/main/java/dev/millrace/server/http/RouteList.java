@@ -56,12 +56,11 @@ public final class RouteList {
     }
 
     private static Entry entry(Rule rule) {
-        String note =
-                switch (rule.kind()) {
-                    case PLAIN -> null;
-                    case UNDECLARED -> "declares no role";
-                    case REGISTRATION -> "or look, with WRITE on the subject's topic";
-                };
+        String note = switch (rule.kind()) {
+            case PLAIN -> null;
+            case UNDECLARED -> "declares no role";
+            case REGISTRATION -> "or look, with WRITE on the subject's topic";
+        };
         return new Entry(rule.method(), rule.path(), Objects.toString(rule.role(), "none"), note);
     }
 }

@@ -90,8 +90,8 @@ public final class WebhookRoute implements HttpHandler {
     public void handleRequest(HttpServerExchange exchange) {
         exchange.getAttachment(DEADLINE).remove();
         exchange.getRequestReceiver()
-                .receiveFullBytes(
-                        (same, body) -> exchange.dispatch(SameThreadExecutor.INSTANCE, (HttpHandler) whole -> {
+                .receiveFullBytes((same, body) ->
+                        exchange.dispatch(SameThreadExecutor.INSTANCE, (HttpHandler) whole -> {
                             CompletableFuture<Reply> reply = deliver(new Arrived(exchange, body));
                             Later.when(
                                     reply.completeOnTimeout(LATE, COMMIT_SECONDS_MAX, TimeUnit.SECONDS),

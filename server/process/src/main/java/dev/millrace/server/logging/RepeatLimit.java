@@ -22,8 +22,10 @@ final class RepeatLimit extends Handler {
     private boolean inPeriod;
 
     RepeatLimit(Handler target) {
-        this(target, task -> CompletableFuture.delayedExecutor(PERIOD_SECONDS, TimeUnit.SECONDS, Runnable::run)
-                .execute(task));
+        this(
+                target,
+                task -> CompletableFuture.delayedExecutor(PERIOD_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                        .execute(task));
     }
 
     /** @param afterPeriod runs a task one period later */

@@ -57,8 +57,10 @@ final class Sessions {
 
     /** Ends a session, and returns its credential if no other session has it. */
     Optional<Credential.Password> close(String id) {
-        return Optional.ofNullable(byId.remove(id)).map(Session::credential).filter(closed -> byId.values().stream()
-                .noneMatch(other -> other.credential().equals(closed)));
+        return Optional.ofNullable(byId.remove(id))
+                .map(Session::credential)
+                .filter(closed -> byId.values().stream()
+                        .noneMatch(other -> other.credential().equals(closed)));
     }
 
     void closeAll(Credential credential) {

@@ -17,16 +17,22 @@ final class ConnectorSeries {
                 PREFIX + "records_total",
                 "Records written to the broker, or delivered to a sink.",
                 task -> task.records().written());
-        tasks.counter(PREFIX + "filtered_records_total", "Records that a transform has dropped.", task -> task.records()
-                .filtered());
-        tasks.counter(PREFIX + "failed_records_total", "Records that have failed.", task -> task.records()
-                .failed());
+        tasks.counter(
+                PREFIX + "filtered_records_total",
+                "Records that a transform has dropped.",
+                task -> task.records().filtered());
+        tasks.counter(
+                PREFIX + "failed_records_total",
+                "Records that have failed.",
+                task -> task.records().failed());
         tasks.counter(
                 PREFIX + "dead_letters_total",
                 "Failed records written to the dead letter queue.",
                 task -> task.records().deadLetters());
-        tasks.gauge(PREFIX + "lag", "Records that a sink has not accepted yet.", task -> task.records()
-                .lag());
+        tasks.gauge(
+                PREFIX + "lag",
+                "Records that a sink has not accepted yet.",
+                task -> task.records().lag());
         tasks.restarts(PREFIX + "restarts_total");
     }
 }

@@ -10,11 +10,13 @@ public final class DiskSeries {
 
     /** The series only grow, but are gauges in Kafka too. */
     public static void report(MetricSink sink) {
-        ProcFile.read("io", "read_bytes").ifPresent(bytes -> sink.gauge(
-                        "kafka_server_kafkaserver_linux_disk_read_bytes", "Bytes read from disks.")
-                .add(bytes));
-        ProcFile.read("io", "write_bytes").ifPresent(bytes -> sink.gauge(
-                        "kafka_server_kafkaserver_linux_disk_write_bytes", "Bytes written to disks.")
-                .add(bytes));
+        ProcFile.read("io", "read_bytes")
+                .ifPresent(
+                        bytes -> sink.gauge("kafka_server_kafkaserver_linux_disk_read_bytes", "Bytes read from disks.")
+                                .add(bytes));
+        ProcFile.read("io", "write_bytes")
+                .ifPresent(bytes -> sink.gauge(
+                                "kafka_server_kafkaserver_linux_disk_write_bytes", "Bytes written to disks.")
+                        .add(bytes));
     }
 }

@@ -23,14 +23,17 @@ public final class IdleSeries {
 
     public void report(MetricSink sink) {
         ThreadInfo[] all = threads.getThreadInfo(threads.getAllThreadIds());
-        network.idle(all).ifPresent(share -> sink.gauge(
-                        "kafka_network_socketserver_networkprocessoravgidle_percent",
-                        "Idle share of the network loops, from 0 to 1.")
-                .add(share));
-        partitions.idle(all).ifPresent(share -> sink.gauge(
-                        "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent",
-                        "Idle share of the partition loops, from 0 to 1.")
-                .add(share));
+        network.idle(all)
+                .ifPresent(share -> sink.gauge(
+                                "kafka_network_socketserver_networkprocessoravgidle_percent",
+                                "Idle share of the network loops, from 0 to 1.")
+                        .add(share));
+        partitions
+                .idle(all)
+                .ifPresent(share -> sink.gauge(
+                                "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent",
+                                "Idle share of the partition loops, from 0 to 1.")
+                        .add(share));
     }
 
     /** The threads whose names have a prefix. */

@@ -23,10 +23,14 @@ final class JobSeries {
                 "state",
                 task -> WorkerSeries.text(
                         task.state() == RunState.RUNNING ? task.job().phase() : task.state()));
-        instances.counter(PREFIX + "processed_records_total", "Records taken from the input topics.", task -> task.job()
-                .processed());
-        instances.counter(PREFIX + "written_records_total", "Records sent to the output topics.", task -> task.job()
-                .produced());
+        instances.counter(
+                PREFIX + "processed_records_total",
+                "Records taken from the input topics.",
+                task -> task.job().processed());
+        instances.counter(
+                PREFIX + "written_records_total",
+                "Records sent to the output topics.",
+                task -> task.job().produced());
         instances.counters(
                 PREFIX + "dropped_records_total",
                 "Records that the job has dropped or set aside: late, unmatched, invalid or failed.",

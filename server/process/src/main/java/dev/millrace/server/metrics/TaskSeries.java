@@ -26,8 +26,10 @@ record TaskSeries(
     /** Reports several counts for each task, by the value of a further label. */
     void counters(String name, String help, String label, Function<Task, Map<String, Long>> figures) {
         Family family = sink.counter(name, help, nameLabel, numberLabel, label);
-        worker.tasks().stream().filter(task -> types.test(task.type())).forEach(task -> figures.apply(task)
-                .forEach((value, count) -> family.add(count, task.id().connector(), number(task), value)));
+        worker.tasks().stream()
+                .filter(task -> types.test(task.type()))
+                .forEach(task -> figures.apply(task)
+                        .forEach((value, count) -> family.add(count, task.id().connector(), number(task), value)));
     }
 
     void gauge(String name, String help, ToLongFunction<Task> figure) {

@@ -104,11 +104,14 @@ public final class WorkerSeries {
                 PREFIX + "task_error_total_record_failures",
                 "Failed records.",
                 task -> task.records().failed() + task.job().failed());
-        all.gauge(PREFIX + "task_error_total_retries", "Calls that were tried again.", task -> task.records()
-                .retries());
         all.gauge(
-                PREFIX + "task_error_deadletterqueue_produce_requests", "Dead letters written.", task -> task.records()
-                        .deadLetters());
+                PREFIX + "task_error_total_retries",
+                "Calls that were tried again.",
+                task -> task.records().retries());
+        all.gauge(
+                PREFIX + "task_error_deadletterqueue_produce_requests",
+                "Dead letters written.",
+                task -> task.records().deadLetters());
         reportFlow(ConnectorType.SOURCE, "source_task_source_record_", "poll", "write");
         reportFlow(ConnectorType.SINK, "sink_task_sink_record_", "read", "send");
     }
@@ -132,11 +135,14 @@ public final class WorkerSeries {
 
     private void reportFlow(ConnectorType type, String stem, String read, String written) {
         var tasks = new TaskSeries(worker, sink, "connector", "task", type::equals);
-        tasks.counter(PREFIX + stem + read + "_total", "Records read, before the transforms.", task -> task.records()
-                .read());
         tasks.counter(
-                PREFIX + stem + written + "_total", "Records written, after the transforms.", task -> task.records()
-                        .written());
+                PREFIX + stem + read + "_total",
+                "Records read, before the transforms.",
+                task -> task.records().read());
+        tasks.counter(
+                PREFIX + stem + written + "_total",
+                "Records written, after the transforms.",
+                task -> task.records().written());
     }
 
     static String text(Enum<?> state) {

@@ -22,8 +22,10 @@ final class ToPairsOperator extends Operator {
         super(setup);
         this.left = setup.format(step.left());
         this.right = setup.format(step.right());
-        this.joiner = new RowFunction<>(setup, (key, row) -> step.joiner()
-                .apply(key, left.readValue(bytes(row, LEFT_VALUE)), right.readValue(bytes(row, RIGHT_VALUE))));
+        this.joiner = new RowFunction<>(
+                setup,
+                (key, row) -> step.joiner()
+                        .apply(key, left.readValue(bytes(row, LEFT_VALUE)), right.readValue(bytes(row, RIGHT_VALUE))));
     }
 
     private static byte[] bytes(Object row, int column) {

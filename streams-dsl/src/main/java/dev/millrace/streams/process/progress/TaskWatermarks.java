@@ -92,8 +92,11 @@ public final class TaskWatermarks {
         Stream<LongSupplier> ofTopics = read.map(inputs::get)
                 .filter(Objects::nonNull) // A topic with fewer partitions than the others has none in this task.
                 .map(input -> input.watermarkMs()::get);
-        return Stream.concat(ofTopics, node.parents().stream().map(parent -> requireNonNull(stages.get(parent))
-                        .results()))
+        return Stream.concat(
+                        ofTopics,
+                        node.parents().stream()
+                                .map(parent ->
+                                        requireNonNull(stages.get(parent)).results()))
                 .toList();
     }
 

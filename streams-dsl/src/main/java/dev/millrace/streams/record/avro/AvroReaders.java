@@ -104,12 +104,11 @@ final class AvroReaders {
         if (decimal != null) {
             return in -> conversion.apply(requireNonNull(decimal.read(in)));
         }
-        AvroDecoder carrier =
-                switch (kind) {
-                    case RECORD, MAP -> map(schema, DeclaredType.ANY);
-                    case ARRAY -> list(schema, DeclaredType.ANY);
-                    default -> scalar(schema);
-                };
+        AvroDecoder carrier = switch (kind) {
+            case RECORD, MAP -> map(schema, DeclaredType.ANY);
+            case ARRAY -> list(schema, DeclaredType.ANY);
+            default -> scalar(schema);
+        };
         Conversion logical = JavaTypes.from(logicalType(schema), scale(schema));
         return in -> {
             Object value = requireNonNull(carrier.read(in));

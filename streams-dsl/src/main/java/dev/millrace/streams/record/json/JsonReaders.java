@@ -158,12 +158,11 @@ final class JsonReaders {
         JsonDecoder items = items(schema, DeclaredType.ANY);
         JsonDecoder entries = entries(schema, DeclaredType.ANY);
         return json -> {
-            Object value =
-                    switch (json.currentToken()) {
-                        case START_OBJECT -> entries.read(json);
-                        case START_ARRAY -> items.read(json);
-                        default -> JsonReader.read(json);
-                    };
+            Object value = switch (json.currentToken()) {
+                case START_OBJECT -> entries.read(json);
+                case START_ARRAY -> items.read(json);
+                default -> JsonReader.read(json);
+            };
             return JavaTypes.isEmptyCell(requireNonNull(value), type) ? null : conversion.apply(value);
         };
     }

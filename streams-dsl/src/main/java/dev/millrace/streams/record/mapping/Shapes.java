@@ -129,11 +129,15 @@ public final class Shapes {
                     "KeyValue",
                     List.of(
                             new Shape.Field(
-                                    "key", "KeyValue.key", shape(type.argument(0)), pair -> ((KeyValue<?, ?>) pair)
-                                            .key),
+                                    "key",
+                                    "KeyValue.key",
+                                    shape(type.argument(0)),
+                                    pair -> ((KeyValue<?, ?>) pair).key),
                             new Shape.Field(
-                                    "value", "KeyValue.value", shape(type.argument(1)), pair -> ((KeyValue<?, ?>) pair)
-                                            .value)));
+                                    "value",
+                                    "KeyValue.value",
+                                    shape(type.argument(1)),
+                                    pair -> ((KeyValue<?, ?>) pair).value)));
         }
         // A type argument that no value has shown yet stays null or empty, so this fails only for a value.
         return text(value -> {
@@ -172,19 +176,26 @@ public final class Shapes {
         var fields = new ArrayList<Shape.Field>();
         if (key.raw().isRecord()) {
             for (Shape.Field field : struct(key).fields()) {
-                fields.add(new Shape.Field(field.name(), field.place(), field.shape(), value -> field.getter()
-                        .get(((Windowed<?>) value).key())));
+                fields.add(new Shape.Field(
+                        field.name(),
+                        field.place(),
+                        field.shape(),
+                        value -> field.getter().get(((Windowed<?>) value).key())));
             }
         } else {
             fields.add(new Shape.Field("key", "Windowed.key", shape(key), value -> ((Windowed<?>) value).key()));
         }
         Shape bound = logical(readable ? LogicalType.ZONED_TIMESTAMP : LogicalType.CONNECT_TIMESTAMP);
-        fields.add(new Shape.Field("windowStart", "Window.start", bound, value -> ((Windowed<?>) value)
-                .window()
-                .startTime()));
-        fields.add(new Shape.Field("windowEnd", "Window.end", bound, value -> ((Windowed<?>) value)
-                .window()
-                .endTime()));
+        fields.add(new Shape.Field(
+                "windowStart",
+                "Window.start",
+                bound,
+                value -> ((Windowed<?>) value).window().startTime()));
+        fields.add(new Shape.Field(
+                "windowEnd",
+                "Window.end",
+                bound,
+                value -> ((Windowed<?>) value).window().endTime()));
         if (fields.stream().map(Shape.Field::name).distinct().count() < fields.size()) {
             throw new UnfitValueException(key + " has a component with the name of a window's bound: rename it");
         }

@@ -83,21 +83,20 @@ final class StoredReader implements Deserializer<Object> {
 
     private Object readNested(int tag, BinaryInput in, DeclaredType type) throws ValueException {
         in.descend(1);
-        Object value =
-                switch (tag) {
-                    case Tag.RECORD -> readRecord(in, type);
-                    case Tag.ENUM -> form(EnumForm.class, in).read(in);
-                    case Tag.KEY_VALUE -> readPair(in, type);
-                    case Tag.OPTIONAL -> Optional.ofNullable(read(in, type));
-                    case Tag.LIST -> readItems(in, type, ArrayList.class);
-                    case Tag.LINKED_LIST -> readItems(in, type, LinkedList.class);
-                    case Tag.DEQUE -> readItems(in, type, ArrayDeque.class);
-                    case Tag.SET -> readItems(in, type, LinkedHashSet.class);
-                    case Tag.SORTED_SET -> readItems(in, type, TreeSet.class);
-                    case Tag.MAP -> readMap(in, type, LinkedHashMap.class);
-                    case Tag.SORTED_MAP -> readMap(in, type, TreeMap.class);
-                    default -> throw BinaryInput.damaged("a tag is unknown");
-                };
+        Object value = switch (tag) {
+            case Tag.RECORD -> readRecord(in, type);
+            case Tag.ENUM -> form(EnumForm.class, in).read(in);
+            case Tag.KEY_VALUE -> readPair(in, type);
+            case Tag.OPTIONAL -> Optional.ofNullable(read(in, type));
+            case Tag.LIST -> readItems(in, type, ArrayList.class);
+            case Tag.LINKED_LIST -> readItems(in, type, LinkedList.class);
+            case Tag.DEQUE -> readItems(in, type, ArrayDeque.class);
+            case Tag.SET -> readItems(in, type, LinkedHashSet.class);
+            case Tag.SORTED_SET -> readItems(in, type, TreeSet.class);
+            case Tag.MAP -> readMap(in, type, LinkedHashMap.class);
+            case Tag.SORTED_MAP -> readMap(in, type, TreeMap.class);
+            default -> throw BinaryInput.damaged("a tag is unknown");
+        };
         in.ascend(1);
         return value;
     }

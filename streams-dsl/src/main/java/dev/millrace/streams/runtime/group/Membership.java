@@ -63,13 +63,15 @@ public final class Membership {
         joiningUntilMs = nowMs.getAsLong() + joinWaitMs;
         fingerprint = UUID.nameUUIDFromBytes(premises.getBytes(UTF_8)).toString();
         var text = new StringBuilder(MEMBER + incarnation + " " + fingerprint + "\n");
-        localState.get().forEach((task, offsets) -> text.append(STATE)
-                .append(task.subTopology())
-                .append(' ')
-                .append(task.partition())
-                .append(' ')
-                .append(offsets)
-                .append('\n'));
+        localState
+                .get()
+                .forEach((task, offsets) -> text.append(STATE)
+                        .append(task.subTopology())
+                        .append(' ')
+                        .append(task.partition())
+                        .append(' ')
+                        .append(offsets)
+                        .append('\n'));
         return text.toString();
     }
 

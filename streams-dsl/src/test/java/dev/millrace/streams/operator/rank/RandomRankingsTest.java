@@ -121,21 +121,19 @@ class RandomRankingsTest {
         var random = new Random(seed);
         Duration hours = Duration.ofHours(6);
         var grouped = builder.stream("in", Consumed.with(TEXT, NUMBER)).groupByKey();
-        KTable<Windowed<String>, Long> sums =
-                switch ((int) (seed % 4)) {
-                    case 0 ->
-                        grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(hours, hours))
-                                .reduce(Long::sum);
-                    case 1 ->
-                        grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(hours, hours))
-                                .reduce(Long::sum);
-                    case 2 ->
-                        grouped.windowedBy(CalendarWindows.ofDays(ZoneId.of("Europe/Paris")))
-                                .reduce(Long::sum);
-                    default ->
-                        grouped.windowedBy(TimeWindows.ofSizeAndGrace(hours, hours))
-                                .reduce(Long::sum);
-                };
+        KTable<Windowed<String>, Long> sums = switch ((int) (seed % 4)) {
+            case 0 ->
+                grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(hours, hours))
+                        .reduce(Long::sum);
+            case 1 ->
+                grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(hours, hours))
+                        .reduce(Long::sum);
+            case 2 ->
+                grouped.windowedBy(CalendarWindows.ofDays(ZoneId.of("Europe/Paris")))
+                        .reduce(Long::sum);
+            default ->
+                grouped.windowedBy(TimeWindows.ofSizeAndGrace(hours, hours)).reduce(Long::sum);
+        };
         if (seed / 4 % 2 == 1) {
             sums = sums.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()));
         }

@@ -26,8 +26,9 @@ class HeapSizesTest {
                 Map.of(TEXT, 1L),
                 Map.of("pages", List.of(Map.of("text", TEXT))));
 
-        assertThat(values).allSatisfy(value -> assertThat(HeapSizes.of(new Object[] {value}))
-                .isBetween((long) SIZE, 3L * SIZE));
+        assertThat(values)
+                .allSatisfy(
+                        value -> assertThat(HeapSizes.of(new Object[] {value})).isBetween((long) SIZE, 3L * SIZE));
     }
 
     @Test

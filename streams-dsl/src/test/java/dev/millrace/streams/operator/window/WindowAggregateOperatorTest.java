@@ -150,8 +150,9 @@ class WindowAggregateOperatorTest {
                 .pipeInput(new TestRecord<>("b", "", new RecordHeaders().add("trace", new byte[1]), 10));
 
         var out = driver.createOutputTopic("out", new StringDeserializer(), new StringDeserializer());
-        assertThat(out.readRecordsToList()).singleElement().satisfies(result -> assertThat(result.headers())
-                .isEmpty());
+        assertThat(out.readRecordsToList())
+                .singleElement()
+                .satisfies(result -> assertThat(result.headers()).isEmpty());
     }
 
     private KTable<Windowed<String>, Long> finalCounts(Windows windows) {

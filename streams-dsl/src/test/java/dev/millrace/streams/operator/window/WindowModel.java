@@ -155,8 +155,8 @@ final class WindowModel {
                         .filter(other -> other.timeMs >= startMs && other.timeMs <= startMs + sizeMs)
                         .map(Event::value)
                         .reduce(Long::sum)
-                        .ifPresent(
-                                sum -> sums.put(new Windowed<>(event.key, new Window(startMs, startMs + sizeMs)), sum));
+                        .ifPresent(sum ->
+                                sums.put(new Windowed<>(event.key, new Window(startMs, startMs + sizeMs)), sum));
             }
         }
         return true;

@@ -60,19 +60,24 @@ class NativeStepsBenchmark {
     @Test
     void operators() {
         compare("no operator", 1_000, stream -> stream);
-        compare("filter, map, flatMap", 1_000, stream -> stream.filter((key, value) -> true)
-                .map(KeyValue::pair)
-                .flatMapValues(value -> List.of(value)));
+        compare(
+                "filter, map, flatMap",
+                1_000,
+                stream ->
+                        stream.filter((key, value) -> true).map(KeyValue::pair).flatMapValues(value -> List.of(value)));
         compare(
                 "the same in one node",
                 1_000,
                 stream -> stream.flatMap((key, value) -> List.of(KeyValue.pair(key, value))));
         for (int keys : new int[] {1_000, RECORDS}) {
             compare("count", keys, stream -> stream.groupByKey().count().toStream());
-            compare("windowed count", keys, stream -> stream.groupByKey()
-                    .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
-                    .count()
-                    .toStream());
+            compare(
+                    "windowed count",
+                    keys,
+                    stream -> stream.groupByKey()
+                            .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                            .count()
+                            .toStream());
         }
     }
 

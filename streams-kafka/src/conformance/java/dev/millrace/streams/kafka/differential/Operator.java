@@ -31,15 +31,18 @@ enum Operator {
     SELECT_KEY(true, t -> t.add(t.stream().selectKey((key, value) -> Values.keyOrNull(value)))),
     FLAT_MAP(
             true,
-            t -> t.add(t.stream().flatMap((key, value) -> Values.several(value).stream()
-                    .map(part -> KeyValue.pair(Values.key(part), part))
-                    .toList()))),
+            t -> t.add(t.stream()
+                    .flatMap((key, value) -> Values.several(value).stream()
+                            .map(part -> KeyValue.pair(Values.key(part), part))
+                            .toList()))),
     FLAT_MAP_VALUES(true, t -> t.add(t.stream().flatMapValues(Values::several))),
     MERGE(true, t -> t.add(t.stream().merge(t.stream().peek(Values::mix)))),
-    SPLIT(true, t -> t.stream()
-            .split()
-            .branch(Values::passes, Branched.withConsumer(t::add))
-            .defaultBranch(Branched.withConsumer(t::add))),
+    SPLIT(
+            true,
+            t -> t.stream()
+                    .split()
+                    .branch(Values::passes, Branched.withConsumer(t::add))
+                    .defaultBranch(Branched.withConsumer(t::add))),
     REPARTITION(true, t -> t.add(t.stream().repartition())),
     ROUTE(true, t -> t.stream().to((key, value, context) -> "out-routed-" + Values.number(value) % 2)),
     TO_TABLE(false, t -> t.add(t.stream().toTable(t.store()))),

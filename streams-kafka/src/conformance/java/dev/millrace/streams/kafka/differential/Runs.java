@@ -36,8 +36,10 @@ final class Runs {
                     driver.advanceWallClockTime(PAUSE);
                 }
             }
-            return comparable(plan, driver.producedTopicNames(), topic -> driver.createOutputTopic(topic, BYTES, BYTES)
-                    .readRecordsToList());
+            return comparable(
+                    plan,
+                    driver.producedTopicNames(),
+                    topic -> driver.createOutputTopic(topic, BYTES, BYTES).readRecordsToList());
         }
     }
 
@@ -65,8 +67,10 @@ final class Runs {
             if (plan.anyOrder()) {
                 driver.commit();
             }
-            return comparable(plan, driver.producedTopicNames(), topic -> driver.createOutputTopic(topic, BYTES, BYTES)
-                    .readRecordsToList());
+            return comparable(
+                    plan,
+                    driver.producedTopicNames(),
+                    topic -> driver.createOutputTopic(topic, BYTES, BYTES).readRecordsToList());
         }
     }
 
@@ -83,8 +87,10 @@ final class Runs {
                 }
             }
             driver.commit();
-            return comparable(plan, driver.producedTopicNames(), topic -> driver.createOutputTopic(topic, BYTES, BYTES)
-                    .readRecordsToList());
+            return comparable(
+                    plan,
+                    driver.producedTopicNames(),
+                    topic -> driver.createOutputTopic(topic, BYTES, BYTES).readRecordsToList());
         }
     }
 

@@ -44,14 +44,13 @@ final class ScanningProcessor extends ContextualProcessor<String, String, String
     @Override
     public void process(Record<String, String> record) {
         String key = String.valueOf(record.key());
-        String found =
-                switch (Values.number(record.value()) % 5) {
-                    case 0 -> store.putIfAbsent(key + "x", "1");
-                    case 1 -> digest(store.range("a", key));
-                    case 2 -> digest(store.reverseAll());
-                    case 3 -> digest(store.prefixScan(key, new StringSerializer()));
-                    default -> store.get(key);
-                };
+        String found = switch (Values.number(record.value()) % 5) {
+            case 0 -> store.putIfAbsent(key + "x", "1");
+            case 1 -> digest(store.range("a", key));
+            case 2 -> digest(store.reverseAll());
+            case 3 -> digest(store.prefixScan(key, new StringSerializer()));
+            default -> store.get(key);
+        };
         store.put(key, record.value());
         String place = context()
                         .recordMetadata()

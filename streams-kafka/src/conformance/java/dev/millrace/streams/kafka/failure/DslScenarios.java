@@ -92,9 +92,11 @@ final class DslScenarios {
     private static StreamsApplication dropKeyOfBad(Trial trial, String... input) throws Exception {
         trial.createTopic(trial.id + "-compacted", 1, Map.of("cleanup.policy", "compact"));
         trial.fill(trial.in, input);
-        return start(trial, builder -> builder.<String, String>stream(trial.in)
-                .selectKey((key, value) -> key.equals("bad") ? null : key)
-                .to(trial.id + "-compacted"));
+        return start(
+                trial,
+                builder -> builder.<String, String>stream(trial.in)
+                        .selectKey((key, value) -> key.equals("bad") ? null : key)
+                        .to(trial.id + "-compacted"));
     }
 
     private static List<String> failure(StreamsApplication started) {

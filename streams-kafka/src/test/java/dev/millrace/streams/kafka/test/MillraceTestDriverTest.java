@@ -88,9 +88,10 @@ class MillraceTestDriverTest {
         in.pipeValueList(List.of("a", "a", "a"));
 
         assertThat(out.readValuesToList()).containsExactly(1L, 2L, 3L);
-        assertThat(Stream.of(0, 1, 2).map(partition -> driver.stores(partition)
-                        .getKeyValueStore("counts")
-                        .get("a")))
+        assertThat(Stream.of(0, 1, 2)
+                        .map(partition -> driver.stores(partition)
+                                .getKeyValueStore("counts")
+                                .get("a")))
                 .containsExactlyInAnyOrder(3L, null, null);
     }
 

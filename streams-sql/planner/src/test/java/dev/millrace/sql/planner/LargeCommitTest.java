@@ -27,8 +27,9 @@ class LargeCommitTest {
             driver.put("customers", 1L, Map.of("id", 1L, "name", "after"));
             driver.commit();
 
-            assertThat(driver.rows(Tables.RESULT)).hasSize(2 * DISTINCT_ROWS).allMatch(row -> row.get(1)
-                    .equals("after"));
+            assertThat(driver.rows(Tables.RESULT))
+                    .hasSize(2 * DISTINCT_ROWS)
+                    .allMatch(row -> row.get(1).equals("after"));
         }
     }
 }

@@ -57,13 +57,12 @@ public final class Evaluators {
             return !(of(call) instanceof Constant);
         }
         List<Expression> arguments = call.arguments();
-        boolean isSafe =
-                switch (call.function()) {
-                    case "cast" -> Casting.keepsValue(arguments.get(0).type(), call.type());
-                    case "like", "ilike", "similar", "~", "~*" ->
-                        arguments.stream().skip(1).allMatch(Literal.class::isInstance);
-                    default -> call.function().startsWith("is ") || NEVER_FAILING.contains(call.function());
-                };
+        boolean isSafe = switch (call.function()) {
+            case "cast" -> Casting.keepsValue(arguments.get(0).type(), call.type());
+            case "like", "ilike", "similar", "~", "~*" ->
+                arguments.stream().skip(1).allMatch(Literal.class::isInstance);
+            default -> call.function().startsWith("is ") || NEVER_FAILING.contains(call.function());
+        };
         return !isSafe || arguments.stream().anyMatch(Evaluators::mayFail);
     }
 

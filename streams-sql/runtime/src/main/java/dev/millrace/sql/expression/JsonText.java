@@ -45,14 +45,13 @@ record JsonText(String type, Map<String, String> members) {
                         name, text.substring(start, (int) json.currentLocation().getCharOffset()));
             }
             Operands.require(json.nextToken() == null, "has text after the end of its JSON");
-            String type =
-                    switch (first) {
-                        case START_OBJECT -> "object";
-                        case START_ARRAY -> "array";
-                        case VALUE_STRING -> "string";
-                        case VALUE_NULL -> "null";
-                        default -> first.isBoolean() ? "boolean" : "number";
-                    };
+            String type = switch (first) {
+                case START_OBJECT -> "object";
+                case START_ARRAY -> "array";
+                case VALUE_STRING -> "string";
+                case VALUE_NULL -> "null";
+                default -> first.isBoolean() ? "boolean" : "number";
+            };
             return new JsonText(type, members);
         } catch (IOException e) {
             throw new ValueException("is no JSON, or is nested too deep");

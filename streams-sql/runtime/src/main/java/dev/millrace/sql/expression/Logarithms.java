@@ -47,9 +47,11 @@ final class Logarithms {
         BigDecimal positive = isWhole ? base.abs() : base;
         int rough = ESTIMATE_DIGITS - weightOfLn(positive);
         BigDecimal estimate = lnToScale(positive, rough).multiply(exponent).setScale(rough, RoundingMode.HALF_UP);
-        BigDecimal power = raised(estimate.doubleValue(), Math.max(base.scale(), exponent.scale()), digits -> lnToScale(
-                        positive, digits + Math.max(0, weight(exponent)))
-                .multiply(exponent));
+        BigDecimal power = raised(
+                estimate.doubleValue(),
+                Math.max(base.scale(), exponent.scale()),
+                digits -> lnToScale(positive, digits + Math.max(0, weight(exponent)))
+                        .multiply(exponent));
         return base.signum() < 0 && exponent.toBigInteger().testBit(0) ? power.negate() : power;
     }
 

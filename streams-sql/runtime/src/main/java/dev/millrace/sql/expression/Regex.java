@@ -128,13 +128,12 @@ final class Regex {
             Operands.require(take(")"), INVALID);
             return new Part((captures ? "(" : "(?:") + inner.text() + ")", inner.width());
         }
-        String text =
-                switch (code) {
-                    case '^', '$', '.' -> Character.toString(code);
-                    case '[' -> brackets();
-                    case '\\' -> take("A") ? "^" : take("Z") ? "$" : "[" + escaped() + "]";
-                    default -> "[" + range(code, code) + "]";
-                };
+        String text = switch (code) {
+            case '^', '$', '.' -> Character.toString(code);
+            case '[' -> brackets();
+            case '\\' -> take("A") ? "^" : take("Z") ? "$" : "[" + escaped() + "]";
+            default -> "[" + range(code, code) + "]";
+        };
         return text.equals("^") || text.equals("$")
                 ? new Part(text, 0)
                 : new Part(hasCells ? Match.cellOf(text) : text, 1);

@@ -107,19 +107,17 @@ record Signature(List<String> parameters, List<String> defaults, boolean repeats
 
     private static int cost(SqlType type, String parameter) {
         ValueType from = type.kind() == ValueType.INT8 ? ValueType.INT16 : type.kind();
-        boolean fits =
-                switch (parameter) {
-                    case "any", "T" -> true;
-                    case "scalar" -> type.members().isEmpty() && from != ValueType.JSON && from != ValueType.BYTES;
-                    case "T[]" -> from == ValueType.ARRAY;
-                    case "text[]" ->
-                        from == ValueType.ARRAY && Types.member(type, 0).kind() == ValueType.STRING;
-                    case "map" -> from == ValueType.MAP;
-                    case "row" -> from == ValueType.STRUCT;
-                    case "json" -> from == ValueType.JSON || from == ValueType.STRING;
-                    case "interval" -> Types.widens(from, ValueType.INTERVAL);
-                    default -> from == Types.named(parameter).kind();
-                };
+        boolean fits = switch (parameter) {
+            case "any", "T" -> true;
+            case "scalar" -> type.members().isEmpty() && from != ValueType.JSON && from != ValueType.BYTES;
+            case "T[]" -> from == ValueType.ARRAY;
+            case "text[]" -> from == ValueType.ARRAY && Types.member(type, 0).kind() == ValueType.STRING;
+            case "map" -> from == ValueType.MAP;
+            case "row" -> from == ValueType.STRUCT;
+            case "json" -> from == ValueType.JSON || from == ValueType.STRING;
+            case "interval" -> Types.widens(from, ValueType.INTERVAL);
+            default -> from == Types.named(parameter).kind();
+        };
         if (fits || isGeneric(parameter) || from == ValueType.ARRAY) {
             return fits ? 0 : UNFIT;
         }
@@ -139,19 +137,17 @@ record Signature(List<String> parameters, List<String> defaults, boolean repeats
                 .toList();
         boolean hasMonths =
                 converted.stream().anyMatch(argument -> argument.type().kind() == ValueType.INTERVAL);
-        SqlType type =
-                switch (result) {
-                    case "T", "any" -> common;
-                    case "T[]" -> Types.arrayOf(common);
-                    case "interval" -> SqlType.of(hasMonths ? ValueType.INTERVAL : ValueType.DURATION);
-                    case "json", "json[]" ->
-                        Types.named(
-                                name.startsWith("jsonb")
-                                                || arguments.get(0).type().equals(SqlType.JSONB)
-                                        ? result.replace("json", "jsonb")
-                                        : result);
-                    default -> Types.named(result);
-                };
+        SqlType type = switch (result) {
+            case "T", "any" -> common;
+            case "T[]" -> Types.arrayOf(common);
+            case "interval" -> SqlType.of(hasMonths ? ValueType.INTERVAL : ValueType.DURATION);
+            case "json", "json[]" ->
+                Types.named(
+                        name.startsWith("jsonb") || arguments.get(0).type().equals(SqlType.JSONB)
+                                ? result.replace("json", "jsonb")
+                                : result);
+            default -> Types.named(result);
+        };
         for (Expression argument : converted) {
             if (Types.hasSeconds(type.kind()) && argument.type().scale() > type.scale()) {
                 type = Types.widened(argument.type(), type.kind());

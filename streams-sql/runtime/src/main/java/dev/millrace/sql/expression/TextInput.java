@@ -57,25 +57,23 @@ final class TextInput {
 
     static Object read(String text, SqlType type) throws ValueException {
         String bare = text.trim();
-        Object value =
-                switch (type.kind()) {
-                    case STRING -> text;
-                    case BOOLEAN -> Conversions.toBoolean(bare);
-                    case INT8, INT16, INT32, INT64 ->
-                        Numbers.toInt64(match(WHOLE, bare, "is no whole number").group());
-                    case DECIMAL ->
-                        Numbers.toDecimal(
-                                match(NUMBER, bare, "is no finite number").group());
-                    case FLOAT32, FLOAT64 -> floating(bare, type.kind());
-                    case JSON -> JsonText.checked(text);
-                    case UUID -> uuid(text);
-                    case BYTES -> bytes(text);
-                    case DATE, LOCAL_TIMESTAMP, TIMESTAMP -> timestamp(bare, type.kind());
-                    case TIME, TIME_WITH_ZONE -> time(bare, type.kind());
-                    case DURATION, INTERVAL -> IntervalText.read(bare);
-                    case ARRAY -> array(bare, Types.member(type, 0));
-                    case MAP, STRUCT -> throw new ValueException("is text, and has no fields");
-                };
+        Object value = switch (type.kind()) {
+            case STRING -> text;
+            case BOOLEAN -> Conversions.toBoolean(bare);
+            case INT8, INT16, INT32, INT64 ->
+                Numbers.toInt64(match(WHOLE, bare, "is no whole number").group());
+            case DECIMAL ->
+                Numbers.toDecimal(match(NUMBER, bare, "is no finite number").group());
+            case FLOAT32, FLOAT64 -> floating(bare, type.kind());
+            case JSON -> JsonText.checked(text);
+            case UUID -> uuid(text);
+            case BYTES -> bytes(text);
+            case DATE, LOCAL_TIMESTAMP, TIMESTAMP -> timestamp(bare, type.kind());
+            case TIME, TIME_WITH_ZONE -> time(bare, type.kind());
+            case DURATION, INTERVAL -> IntervalText.read(bare);
+            case ARRAY -> array(bare, Types.member(type, 0));
+            case MAP, STRUCT -> throw new ValueException("is text, and has no fields");
+        };
         return Casting.fit(value, type);
     }
 

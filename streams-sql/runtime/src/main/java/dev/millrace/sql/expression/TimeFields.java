@@ -131,17 +131,16 @@ final class TimeFields {
 
     static UnaryOperator<LocalDateTime> truncation(String name) throws ValueException {
         String unit = unit(name);
-        UnaryOperator<LocalDate> firstDay =
-                switch (unit) {
-                    case "millennium" -> day -> LocalDate.of(Math.floorDiv(day.getYear() - 1, 1000) * 1000 + 1, 1, 1);
-                    case "century" -> day -> LocalDate.of(Math.floorDiv(day.getYear() - 1, 100) * 100 + 1, 1, 1);
-                    case "decade" -> day -> LocalDate.of(Math.floorDiv(day.getYear(), 10) * 10, 1, 1);
-                    case "year" -> day -> day.withDayOfYear(1);
-                    case "quarter" -> day -> day.with(IsoFields.DAY_OF_QUARTER, 1);
-                    case "month" -> day -> day.withDayOfMonth(1);
-                    case "week" -> day -> day.with(DayOfWeek.MONDAY);
-                    default -> null;
-                };
+        UnaryOperator<LocalDate> firstDay = switch (unit) {
+            case "millennium" -> day -> LocalDate.of(Math.floorDiv(day.getYear() - 1, 1000) * 1000 + 1, 1, 1);
+            case "century" -> day -> LocalDate.of(Math.floorDiv(day.getYear() - 1, 100) * 100 + 1, 1, 1);
+            case "decade" -> day -> LocalDate.of(Math.floorDiv(day.getYear(), 10) * 10, 1, 1);
+            case "year" -> day -> day.withDayOfYear(1);
+            case "quarter" -> day -> day.with(IsoFields.DAY_OF_QUARTER, 1);
+            case "month" -> day -> day.withDayOfMonth(1);
+            case "week" -> day -> day.with(DayOfWeek.MONDAY);
+            default -> null;
+        };
         if (firstDay != null) {
             return time -> firstDay.apply(time.toLocalDate()).atStartOfDay();
         }

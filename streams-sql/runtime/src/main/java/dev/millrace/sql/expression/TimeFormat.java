@@ -121,27 +121,26 @@ final class TimeFormat {
     private static Function<LocalDateTime, String> part(String written, boolean pads, String zone)
             throws ValueException {
         String keyword = written.toUpperCase(Locale.ROOT);
-        Function<LocalDateTime, String> part =
-                switch (keyword) {
-                    case "MONTH" -> time -> name(time.getMonth(), pads);
-                    case "MON" -> time -> time.getMonth().name().substring(0, 3);
-                    case "DAY" -> time -> name(time.getDayOfWeek(), pads);
-                    case "DY" -> time -> time.getDayOfWeek().name().substring(0, 3);
-                    case "AM", "PM" -> time -> time.getHour() < 12 ? "AM" : "PM";
-                    case "TZ" -> time -> zone;
-                    case "OF" -> time -> pads ? "+00" : "+0";
-                    case "YY" -> time -> TextForms.padded(time.get(ChronoField.YEAR_OF_ERA) % 100, pads ? 2 : 0);
-                    case "IYYY" ->
-                        time -> {
-                            int year = time.get(IsoFields.WEEK_BASED_YEAR);
-                            return TextForms.padded(year > 0 ? year : 1 - year, pads ? 4 : 0);
-                        };
-                    default -> {
-                        Digits digits = digits(keyword);
-                        int count = pads || keyword.equals("MS") || keyword.equals("US") ? digits.count() : 0;
-                        yield time -> TextForms.padded(time.getLong(digits.field()), count);
-                    }
+        Function<LocalDateTime, String> part = switch (keyword) {
+            case "MONTH" -> time -> name(time.getMonth(), pads);
+            case "MON" -> time -> time.getMonth().name().substring(0, 3);
+            case "DAY" -> time -> name(time.getDayOfWeek(), pads);
+            case "DY" -> time -> time.getDayOfWeek().name().substring(0, 3);
+            case "AM", "PM" -> time -> time.getHour() < 12 ? "AM" : "PM";
+            case "TZ" -> time -> zone;
+            case "OF" -> time -> pads ? "+00" : "+0";
+            case "YY" -> time -> TextForms.padded(time.get(ChronoField.YEAR_OF_ERA) % 100, pads ? 2 : 0);
+            case "IYYY" ->
+                time -> {
+                    int year = time.get(IsoFields.WEEK_BASED_YEAR);
+                    return TextForms.padded(year > 0 ? year : 1 - year, pads ? 4 : 0);
                 };
+            default -> {
+                Digits digits = digits(keyword);
+                int count = pads || keyword.equals("MS") || keyword.equals("US") ? digits.count() : 0;
+                yield time -> TextForms.padded(time.getLong(digits.field()), count);
+            }
+        };
         return written.equals(keyword)
                 ? part
                 : part.andThen(

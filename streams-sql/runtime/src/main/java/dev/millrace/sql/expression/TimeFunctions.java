@@ -42,8 +42,10 @@ final class TimeFunctions {
             case "-" ->
                 is.one("interval: interval", Interval::negated)
                         .two("interval, interval: interval", (Interval a, Interval b) -> a.plus(b.negated()))
-                        .two("date, date: int", (LocalDateTime a, LocalDateTime b) -> between(b, a)
-                                .toDays())
+                        .two(
+                                "date, date: int",
+                                (LocalDateTime a, LocalDateTime b) ->
+                                        between(b, a).toDays())
                         .two("STAMP, STAMP: interval", (LocalDateTime a, LocalDateTime b) -> between(b, a))
                         .two("time, time: interval", (LocalTime a, LocalTime b) -> Duration.between(b, a))
                         .two("date, int: date", (Object date, Long days) -> plus(date, -days))

@@ -37,9 +37,10 @@ public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions
 
     /** Returns whether the plan's tables have the same keys and values among these. They may have further columns. */
     public boolean reads(Collection<Table> present) {
-        return tables().stream().allMatch(own -> present.stream()
-                .anyMatch(table -> table.withColumns(own.columns()).equals(own)
-                        && plainColumns(table).containsAll(plainColumns(own))));
+        return tables().stream()
+                .allMatch(own -> present.stream()
+                        .anyMatch(table -> table.withColumns(own.columns()).equals(own)
+                                && plainColumns(table).containsAll(plainColumns(own))));
     }
 
     private static List<Column> plainColumns(Table table) {

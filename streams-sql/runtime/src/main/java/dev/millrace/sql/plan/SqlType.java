@@ -41,12 +41,11 @@ public record SqlType(
 
     /** Returns a type without members, with any digits for a decimal and microseconds for a time. */
     public static SqlType of(ValueType kind) {
-        int scale =
-                switch (kind) {
-                    case DECIMAL -> ANY_SCALE;
-                    case TIME, TIME_WITH_ZONE, TIMESTAMP, LOCAL_TIMESTAMP, DURATION -> MICROSECONDS;
-                    default -> 0;
-                };
+        int scale = switch (kind) {
+            case DECIMAL -> ANY_SCALE;
+            case TIME, TIME_WITH_ZONE, TIMESTAMP, LOCAL_TIMESTAMP, DURATION -> MICROSECONDS;
+            default -> 0;
+        };
         return new SqlType(kind, 0, scale, List.of());
     }
 

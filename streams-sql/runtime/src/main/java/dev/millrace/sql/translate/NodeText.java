@@ -121,13 +121,12 @@ final class NodeText {
                         Stream.ofNullable(join.condition())
                                 .map(condition -> ExpressionText.of(condition, join.bothColumns())))
                 .collect(Collectors.joining(" AND "));
-        String kind =
-                switch (join.kind()) {
-                    case INNER -> on.isEmpty() ? "CROSS JOIN" : "JOIN";
-                    case SEMI -> "EXISTS";
-                    case ANTI -> "NOT EXISTS";
-                    default -> join.kind() + " JOIN";
-                };
+        String kind = switch (join.kind()) {
+            case INNER -> on.isEmpty() ? "CROSS JOIN" : "JOIN";
+            case SEMI -> "EXISTS";
+            case ANTI -> "NOT EXISTS";
+            default -> join.kind() + " JOIN";
+        };
         return kind + (join.lookup() ? " FOR SYSTEM_TIME" : "") + clause(" ON ", on);
     }
 

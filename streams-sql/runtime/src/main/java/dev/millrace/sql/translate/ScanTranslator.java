@@ -158,8 +158,9 @@ final class ScanTranslator {
         return translation
                 .placeBy(nothing, List.of())
                 .then("once", new RelationStep.Values(translation.state("values"), numbers))
-                .then(NodeText.name(values), new RelationStep.Compute((number, results) -> rows.get(
-                                (Integer) requireNonNull(number[0]))
-                        .apply(number, results)));
+                .then(
+                        NodeText.name(values),
+                        new RelationStep.Compute((number, results) ->
+                                rows.get((Integer) requireNonNull(number[0])).apply(number, results)));
     }
 }

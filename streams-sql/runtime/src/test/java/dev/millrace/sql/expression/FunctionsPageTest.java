@@ -80,8 +80,10 @@ class FunctionsPageTest {
     }
 
     private static String rowOf(String purpose, String names) {
-        return row(purpose, spelled(Stream.of(names.split(",\\s")).filter(name -> !Functions.setNames()
-                .contains(name))));
+        return row(
+                purpose,
+                spelled(Stream.of(names.split(",\\s"))
+                        .filter(name -> !Functions.setNames().contains(name))));
     }
 
     private static String spelled(Stream<String> names) {

@@ -39,16 +39,18 @@ public final class LocalTransactionMarkerWriter implements TransactionMarkerWrit
             outcome.accept(Errors.NOT_LEADER_OR_FOLLOWER);
             return;
         }
-        partition.loop().execute(() -> partition
-                .writes()
-                .endTransaction(
-                        marker.producer().id(),
-                        marker.producer().epoch(),
-                        marker.coordinatorEpoch(),
-                        marker.committed(),
-                        TransactionVersions.bumpsEpoch(marker.transactionVersion()),
-                        COMMIT_TIMEOUT_MS,
-                        reporting(outcome)));
+        partition
+                .loop()
+                .execute(() -> partition
+                        .writes()
+                        .endTransaction(
+                                marker.producer().id(),
+                                marker.producer().epoch(),
+                                marker.coordinatorEpoch(),
+                                marker.committed(),
+                                TransactionVersions.bumpsEpoch(marker.transactionVersion()),
+                                COMMIT_TIMEOUT_MS,
+                                reporting(outcome)));
     }
 
     private static ResponseCallback<AppendResult> reporting(Consumer<Errors> outcome) {

@@ -40,12 +40,13 @@ final class ConfigOperations {
                 .legacyAlterConfigs(call.context, configs, request.validateOnly(), call.forwarded)
                 .thenApply(errors -> {
                     AlterConfigsResponseData response = new AlterConfigsResponseData();
-                    withRepeated(errors, resources).forEach((resource, error) -> response.responses()
-                            .add(new AlterConfigsResponseData.AlterConfigsResourceResponse()
-                                    .setResourceType(resource.type().id())
-                                    .setResourceName(resource.name())
-                                    .setErrorCode(error.error().code())
-                                    .setErrorMessage(error.message())));
+                    withRepeated(errors, resources)
+                            .forEach((resource, error) -> response.responses()
+                                    .add(new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                                            .setResourceType(resource.type().id())
+                                            .setResourceName(resource.name())
+                                            .setErrorCode(error.error().code())
+                                            .setErrorMessage(error.message())));
                     return response;
                 });
     }

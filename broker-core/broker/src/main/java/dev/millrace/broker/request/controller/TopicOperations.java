@@ -83,11 +83,12 @@ final class TopicOperations {
                 .thenApply(results -> {
                     CreatePartitionsResponseData response =
                             new CreatePartitionsResponseData().setThrottleTimeMs(call.throttleTimeMs());
-                    topics.repeated().forEach(name -> response.results()
-                            .add(new CreatePartitionsTopicResult()
-                                    .setName(name)
-                                    .setErrorCode(INVALID)
-                                    .setErrorMessage(REPEATED)));
+                    topics.repeated()
+                            .forEach(name -> response.results()
+                                    .add(new CreatePartitionsTopicResult()
+                                            .setName(name)
+                                            .setErrorCode(INVALID)
+                                            .setErrorMessage(REPEATED)));
                     verdict.refused.forEach((name, cause) -> response.results()
                             .add(new CreatePartitionsTopicResult()
                                     .setName(name)
@@ -102,9 +103,10 @@ final class TopicOperations {
         AlterPartitionReassignmentsRequestData request =
                 call.<AlterPartitionReassignmentsRequestData>data().duplicate();
         PartitionAdmission.Verdict verdict = call.services.admission().admitMoves(request.topics());
-        request.topics().forEach(topic -> topic.partitions()
-                .removeIf(move ->
-                        verdict.refusedMoves.containsKey(new TopicPartition(topic.name(), move.partitionIndex()))));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .removeIf(move -> verdict.refusedMoves.containsKey(
+                                new TopicPartition(topic.name(), move.partitionIndex()))));
         return call.controller
                 .alterPartitionReassignments(call.context, request)
                 .whenComplete((response, error) -> release(call, verdict))
@@ -124,9 +126,10 @@ final class TopicOperations {
     }
 
     private static void release(ControllerCall call, PartitionAdmission.Verdict verdict) {
-        call.services.images().whenCommittedIsLoaded().thenRun(() -> call.services
-                .admission()
-                .release(verdict));
+        call.services
+                .images()
+                .whenCommittedIsLoaded()
+                .thenRun(() -> call.services.admission().release(verdict));
     }
 
     static CompletableFuture<DeleteTopicsResponseData> delete(ControllerCall call) {
@@ -150,10 +153,11 @@ final class TopicOperations {
             return call.controller.deleteTopics(call.context, existing).thenApply(errors -> {
                 DeleteTopicsResponseData response =
                         new DeleteTopicsResponseData().setThrottleTimeMs(call.throttleTimeMs());
-                topics.repeated().forEach(topic -> response.responses()
-                        .add(asRequested(topic, references)
-                                .setErrorCode(INVALID)
-                                .setErrorMessage(REPEATED)));
+                topics.repeated()
+                        .forEach(topic -> response.responses()
+                                .add(asRequested(topic, references)
+                                        .setErrorCode(INVALID)
+                                        .setErrorMessage(REPEATED)));
                 for (DeletableTopicResult topic : topics.unique().keySet()) {
                     ApiError error = topic.errorCode() == Errors.NONE.code() ? errors.get(topic.topicId()) : null;
                     response.responses()

@@ -113,8 +113,9 @@ public final class QuorumMetadata implements MetadataService {
                     .setName(topic.name())
                     .setNumPartitions(topic.partitions())
                     .setReplicationFactor(topic.replicationFactor());
-            new TreeMap<>(topic.configs()).forEach((name, value) -> wanted.configs()
-                    .add(new CreatableTopicConfig().setName(name).setValue(value)));
+            new TreeMap<>(topic.configs())
+                    .forEach((name, value) -> wanted.configs()
+                            .add(new CreatableTopicConfig().setName(name).setValue(value)));
             request.topics().add(wanted);
         }
         forwarder.send(

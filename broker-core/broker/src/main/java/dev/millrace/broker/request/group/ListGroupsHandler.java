@@ -31,8 +31,9 @@ record ListGroupsHandler(GroupContext groups) implements CheckingHandler<ListGro
         boolean seesAll = rights.allowsOnClusterQuietly(AclOperation.DESCRIBE);
         Predicate<ListedGroup> visible =
                 group -> seesAll || rights.allowsQuietly(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId());
-        ResponseCallback<List<List<ListedGroup>>> joined =
-                new MappedCallback<>(callback, answers -> new ListGroupsResponseData()
+        ResponseCallback<List<List<ListedGroup>>> joined = new MappedCallback<>(
+                callback,
+                answers -> new ListGroupsResponseData()
                         .setGroups(answers.stream()
                                 .flatMap(List::stream)
                                 .filter(visible)

@@ -39,8 +39,9 @@ record OffsetDeleteHandler(GroupContext groups)
                 AclOperation.DELETE, ResourceType.GROUP, request.body().data().groupId());
         // The response merges the entries of a topic into one table, where equal numbers take cubic time.
         Repeats.requireFew(
-                request.body().data().topics().stream().flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> partition.partitionIndex() + " " + topic.name())),
+                request.body().data().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream()
+                                .map(partition -> partition.partitionIndex() + " " + topic.name())),
                 "partitions");
         OffsetDeleteResponse.Builder response = new OffsetDeleteResponse.Builder();
         OffsetDeleteRequestTopicCollection topics = new OffsetDeleteRequestTopicCollection();

@@ -303,11 +303,13 @@ record ProduceHandler(BrokerContext context, TransactionVerifier verifier)
                     .setBaseOffset(-1);
             if (error instanceof RecordErrors withRecords
                     && recordErrors.getAndAdd(withRecords.recordErrors().size()) < RecordErrors.LISTED_MAX) {
-                withRecords.recordErrors().forEach(record -> partition
+                withRecords
                         .recordErrors()
-                        .add(new BatchIndexAndErrorMessage()
-                                .setBatchIndex(record.index())
-                                .setBatchIndexErrorMessage(record.message())));
+                        .forEach(record -> partition
+                                .recordErrors()
+                                .add(new BatchIndexAndErrorMessage()
+                                        .setBatchIndex(record.index())
+                                        .setBatchIndexErrorMessage(record.message())));
             }
         }
 

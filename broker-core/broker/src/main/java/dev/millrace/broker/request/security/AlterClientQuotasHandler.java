@@ -64,8 +64,10 @@ record AlterClientQuotasHandler(BrokerContext context)
                 entry.setErrorCode(Errors.forException(outcome.error()).code())
                         .setErrorMessage(outcome.error().getMessage());
             }
-            outcome.entity().entries().forEach((type, name) -> entry.entity()
-                    .add(new EntityData().setEntityType(type).setEntityName(name)));
+            outcome.entity()
+                    .entries()
+                    .forEach((type, name) -> entry.entity()
+                            .add(new EntityData().setEntityType(type).setEntityName(name)));
             response.entries().add(entry);
         }
         return response;

@@ -40,8 +40,10 @@ record CreateAclsHandler(AuthorizerCalls calls) implements ApiHandler<CreateAcls
 
         List<AclBinding> acls = bindings(request.body());
         List<AclBinding> valid = acls.stream().filter(acl -> fault(acl) == null).toList();
-        calls.answer(callback, authorizer -> AuthorizerCalls.all(authorizer.createAcls(request, valid))
-                .thenApply(results -> response(acls, results.iterator())));
+        calls.answer(
+                callback,
+                authorizer -> AuthorizerCalls.all(authorizer.createAcls(request, valid))
+                        .thenApply(results -> response(acls, results.iterator())));
     }
 
     private static List<AclBinding> bindings(CreateAclsRequest request) {

@@ -28,9 +28,11 @@ record DeleteAclsHandler(AuthorizerCalls calls) implements ApiHandler<DeleteAcls
     @Override
     public void handle(ApiRequest<DeleteAclsRequest> request, ResponseCallback<DeleteAclsResponseData> callback) {
 
-        calls.answer(callback, authorizer -> AuthorizerCalls.all(
-                        authorizer.deleteAcls(request, request.body().filters()))
-                .thenApply(DeleteAclsHandler::response));
+        calls.answer(
+                callback,
+                authorizer -> AuthorizerCalls.all(
+                                authorizer.deleteAcls(request, request.body().filters()))
+                        .thenApply(DeleteAclsHandler::response));
     }
 
     private static DeleteAclsResponseData response(List<AclDeleteResult> results) {

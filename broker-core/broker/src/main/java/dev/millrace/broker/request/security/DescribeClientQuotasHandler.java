@@ -108,8 +108,9 @@ record DescribeClientQuotasHandler(BrokerContext context)
 
     private static EntryData entry(ClientQuotaEntity entity, Map<String, Double> quotas) {
         EntryData entry = new EntryData();
-        entity.entries().forEach((type, name) -> entry.entity()
-                .add(new EntityData().setEntityType(type).setEntityName(name)));
+        entity.entries()
+                .forEach((type, name) ->
+                        entry.entity().add(new EntityData().setEntityType(type).setEntityName(name)));
         quotas.forEach(
                 (key, value) -> entry.values().add(new ValueData().setKey(key).setValue(value)));
         return entry;

@@ -75,8 +75,9 @@ record DescribeShareGroupOffsetsHandler(ShareContext context)
     }
 
     private static Stream<String> partitionsOf(DescribeShareGroupOffsetsRequestGroup group) {
-        return Stream.ofNullable(group.topics()).flatMap(List::stream).flatMap(topic -> topic.partitions().stream()
-                .map(index -> index + " " + topic.topicName()));
+        return Stream.ofNullable(group.topics())
+                .flatMap(List::stream)
+                .flatMap(topic -> topic.partitions().stream().map(index -> index + " " + topic.topicName()));
     }
 
     private List<DescribeShareGroupOffsetsRequestTopic> visible(Set<PartitionId> all, Rights rights) {

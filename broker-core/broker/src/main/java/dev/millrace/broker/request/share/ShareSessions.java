@@ -42,8 +42,12 @@ final class ShareSessions {
             GroupSessions group = shard.groups()
                     .computeIfAbsent(
                             groupId,
-                            id -> new GroupSessions(id, shard.loop(), context, limits, unused -> shard.groups()
-                                    .remove(id, unused)));
+                            id -> new GroupSessions(
+                                    id,
+                                    shard.loop(),
+                                    context,
+                                    limits,
+                                    unused -> shard.groups().remove(id, unused)));
             try {
                 task.accept(group);
             } catch (ApiException e) {
@@ -61,8 +65,9 @@ final class ShareSessions {
     void onDisconnected(ApiRequest.Peer peer) {
         if (connections.remove(peer.connectionId())) {
             for (Shard shard : shards) {
-                shard.loop().execute(() -> List.copyOf(shard.groups().values())
-                        .forEach(group -> group.onDisconnected(peer.connectionId())));
+                shard.loop()
+                        .execute(() -> List.copyOf(shard.groups().values())
+                                .forEach(group -> group.onDisconnected(peer.connectionId())));
             }
         }
     }

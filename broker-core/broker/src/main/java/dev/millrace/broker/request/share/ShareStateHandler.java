@@ -42,14 +42,13 @@ record ShareStateHandler(ShareStateStore local) implements AccessRule.Checking<A
     public void handle(ApiRequest<AbstractRequest> request, Rights rights, ResponseCallback<ApiMessage> callback) {
         ApiMessage body = request.body().data();
         List<Step> steps = new ArrayList<>();
-        ApiMessage response =
-                switch (request.header().apiKey()) {
-                    case INITIALIZE_SHARE_GROUP_STATE -> initialize((InitializeShareGroupStateRequestData) body, steps);
-                    case READ_SHARE_GROUP_STATE -> read((ReadShareGroupStateRequestData) body, steps);
-                    case WRITE_SHARE_GROUP_STATE -> write((WriteShareGroupStateRequestData) body, steps);
-                    case DELETE_SHARE_GROUP_STATE -> delete((DeleteShareGroupStateRequestData) body, steps);
-                    default -> summarize((ReadShareGroupStateSummaryRequestData) body, steps);
-                };
+        ApiMessage response = switch (request.header().apiKey()) {
+            case INITIALIZE_SHARE_GROUP_STATE -> initialize((InitializeShareGroupStateRequestData) body, steps);
+            case READ_SHARE_GROUP_STATE -> read((ReadShareGroupStateRequestData) body, steps);
+            case WRITE_SHARE_GROUP_STATE -> write((WriteShareGroupStateRequestData) body, steps);
+            case DELETE_SHARE_GROUP_STATE -> delete((DeleteShareGroupStateRequestData) body, steps);
+            default -> summarize((ReadShareGroupStateSummaryRequestData) body, steps);
+        };
         List<StateOperation> operations = steps.stream().map(Step::operation).toList();
         Repeats.requireFew(
                 operations.stream()

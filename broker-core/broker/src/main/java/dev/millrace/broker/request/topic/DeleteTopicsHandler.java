@@ -57,8 +57,11 @@ record DeleteTopicsHandler(BrokerContext context) implements ApiHandler<DeleteTo
                     .data());
             return;
         }
-        context.metadata().submit(new DeleteTopics(topics, new MappedCallback<>(callback, outcomes -> response(outcomes)
-                .setThrottleTimeMs(throttleTimeMs))));
+        context.metadata()
+                .submit(new DeleteTopics(
+                        topics,
+                        new MappedCallback<>(
+                                callback, outcomes -> response(outcomes).setThrottleTimeMs(throttleTimeMs))));
     }
 
     private double partitions(List<DeleteTopics.Reference> topics) {

@@ -71,9 +71,11 @@ record AddOffsetsToTxnHandler(TransactionContext transactions)
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(data.producerId(), data.producerEpoch());
         TopicPartition offsets =
                 new TopicPartition(OFFSETS_TOPIC, CoordinatorRuntime.partitionFor(data.groupId(), offsetsPartitions));
-        ResponseCallback<Errors> answered = new MappedCallback<>(callback, error -> new AddOffsetsToTxnResponseData()
-                .setErrorCode(TransactionContext.known(error, request.version(), KNOWS_FENCED)
-                        .code()));
+        ResponseCallback<Errors> answered = new MappedCallback<>(
+                callback,
+                error -> new AddOffsetsToTxnResponseData()
+                        .setErrorCode(TransactionContext.known(error, request.version(), KNOWS_FENCED)
+                                .code()));
         transactions
                 .host()
                 .submit(

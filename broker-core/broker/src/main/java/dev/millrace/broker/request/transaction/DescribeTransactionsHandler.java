@@ -37,9 +37,11 @@ record DescribeTransactionsHandler(TransactionContext transactions)
                 ids.size(), all -> callback.answer(new DescribeTransactionsResponseData().setTransactionStates(all)));
         for (int i = 0; i < ids.size(); i++) {
             String id = ids.get(i);
-            ResponseCallback<TransactionState> part = states.part(i, error -> new TransactionState()
-                    .setTransactionalId(id)
-                    .setErrorCode(Errors.forException(error).code()));
+            ResponseCallback<TransactionState> part = states.part(
+                    i,
+                    error -> new TransactionState()
+                            .setTransactionalId(id)
+                            .setErrorCode(Errors.forException(error).code()));
             if (rights.allows(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id)) {
                 ResponseCallback<TransactionState> filtered =
                         new MappedCallback<>(part, state -> withVisibleTopics(state, rights));

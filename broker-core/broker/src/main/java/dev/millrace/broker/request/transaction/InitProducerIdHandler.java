@@ -52,9 +52,13 @@ record InitProducerIdHandler(TransactionContext transactions)
         ProducerIdAndEpoch expected = expected(data);
         String transactionalId = data.transactionalId();
         if (transactionalId == null) {
-            transactions.producerIds().next(new MappedCallback<>(callback, id -> new InitProducerIdResponseData()
-                    .setProducerId(id)
-                    .setProducerEpoch((short) 0)));
+            transactions
+                    .producerIds()
+                    .next(new MappedCallback<>(
+                            callback,
+                            id -> new InitProducerIdResponseData()
+                                    .setProducerId(id)
+                                    .setProducerEpoch((short) 0)));
             return;
         }
         ResponseCallback<InitProducerId.Result> answered =

@@ -54,12 +54,14 @@ record ListTransactionsHandler(TransactionContext transactions)
         transactions
                 .host()
                 .<List<TransactionState>>submitToAll(
-                        new MappedCallback<>(callback, shards -> new ListTransactionsResponseData()
-                                .setUnknownStateFilters(unknown)
-                                .setTransactionStates(shards.stream()
-                                        .flatMap(List::stream)
-                                        .filter(state -> matches.test(state.transactionalId()))
-                                        .toList())),
+                        new MappedCallback<>(
+                                callback,
+                                shards -> new ListTransactionsResponseData()
+                                        .setUnknownStateFilters(unknown)
+                                        .setTransactionStates(shards.stream()
+                                                .flatMap(List::stream)
+                                                .filter(state -> matches.test(state.transactionalId()))
+                                                .toList())),
                         open -> new ListTransactions(open, filter));
     }
 

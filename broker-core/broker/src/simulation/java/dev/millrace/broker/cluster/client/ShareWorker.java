@@ -85,8 +85,9 @@ final class ShareWorker extends Client {
                 request,
                 response -> {
                     sessionEpoch++;
-                    response.data().responses().forEach(topic -> topic.partitions()
-                            .forEach(answer -> onAnswer(sent, answer)));
+                    response.data()
+                            .responses()
+                            .forEach(topic -> topic.partitions().forEach(answer -> onAnswer(sent, answer)));
                     nextRound();
                 },
                 error -> {

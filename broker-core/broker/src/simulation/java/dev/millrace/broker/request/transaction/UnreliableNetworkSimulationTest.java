@@ -155,12 +155,11 @@ class UnreliableNetworkSimulationTest {
                 Set<String> read) {
             boolean all = read.containsAll(values);
             boolean none = Collections.disjoint(read, values);
-            boolean kept =
-                    switch (outcome) {
-                        case COMMITTED -> all;
-                        case ABORTED -> none;
-                        case UNKNOWN -> all || none;
-                    };
+            boolean kept = switch (outcome) {
+                case COMMITTED -> all;
+                case ABORTED -> none;
+                case UNKNOWN -> all || none;
+            };
             if (!kept) {
                 throw new AssertionError(transaction + " is " + outcome + ", but of " + values + " only "
                         + values.stream().filter(read::contains).toList() + " are read");

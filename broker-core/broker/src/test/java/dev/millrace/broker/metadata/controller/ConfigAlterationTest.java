@@ -161,9 +161,11 @@ class ConfigAlterationTest {
 
             List<AlterConfigs.Outcome> outcomes = alter(false, alteration, alteration);
 
-            assertThat(outcomes).hasSize(2).allSatisfy(outcome -> assertThat(outcome.error())
-                    .isInstanceOf(InvalidRequestException.class)
-                    .hasMessage("Each resource must appear at most once."));
+            assertThat(outcomes)
+                    .hasSize(2)
+                    .allSatisfy(outcome -> assertThat(outcome.error())
+                            .isInstanceOf(InvalidRequestException.class)
+                            .hasMessage("Each resource must appear at most once."));
         }
     }
 

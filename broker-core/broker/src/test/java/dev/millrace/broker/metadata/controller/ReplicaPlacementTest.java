@@ -74,8 +74,9 @@ class ReplicaPlacementTest {
 
         List<List<Integer>> placed = new ReplicaPlacement(racks, new ReplicaCounts()).place(12, (short) 3);
 
-        assertThat(placed).allSatisfy(replicas -> assertThat(replicas.stream().map(id -> (id - 1) / 2))
-                .doesNotHaveDuplicates());
+        assertThat(placed)
+                .allSatisfy(replicas ->
+                        assertThat(replicas.stream().map(id -> (id - 1) / 2)).doesNotHaveDuplicates());
     }
 
     @Test

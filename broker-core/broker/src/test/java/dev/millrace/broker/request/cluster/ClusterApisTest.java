@@ -60,7 +60,8 @@ class ClusterApisTest {
                 .get(0);
 
         assertThat(partition.leaderId()).isEqualTo(1);
-        assertThat(partition.currentVoters()).singleElement().satisfies(voter -> assertThat(voter.replicaDirectoryId())
-                .isEqualTo(TestBroker.METADATA_DIRECTORY));
+        assertThat(partition.currentVoters())
+                .singleElement()
+                .satisfies(voter -> assertThat(voter.replicaDirectoryId()).isEqualTo(TestBroker.METADATA_DIRECTORY));
     }
 }

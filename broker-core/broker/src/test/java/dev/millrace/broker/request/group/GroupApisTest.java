@@ -614,15 +614,15 @@ final class GroupApisTest {
                             ApiKeys.OFFSET_DELETE,
                             new OffsetDeleteRequestData()
                                     .setGroupId(first)
-                                    .setTopics(new OffsetDeleteRequestTopicCollection(
-                                            List.of(new OffsetDeleteRequestTopic()
+                                    .setTopics(new OffsetDeleteRequestTopicCollection(List.of(
+                                                    new OffsetDeleteRequestTopic()
                                                             .setName("t")
                                                             .setPartitions(List.of(
                                                                     new OffsetDeleteRequestPartition()
                                                                             .setPartitionIndex(0),
                                                                     new OffsetDeleteRequestPartition()
                                                                             .setPartitionIndex(7))))
-                                                    .iterator())),
+                                            .iterator())),
                             0),
                     OffsetDeleteResponseData.class);
 

@@ -258,9 +258,10 @@ final class TelemetryApisTest {
             push(pushing(wanted, "1"));
 
             assertThat(push(pushing(wanted, "2").setTerminating(true))).isEqualTo(Errors.NONE);
-            assertThat(broker.receivers.received).last().satisfies(received -> assertThat(
-                            received.payload().isTerminating())
-                    .isTrue());
+            assertThat(broker.receivers.received)
+                    .last()
+                    .satisfies(received ->
+                            assertThat(received.payload().isTerminating()).isTrue());
         }
 
         @Test

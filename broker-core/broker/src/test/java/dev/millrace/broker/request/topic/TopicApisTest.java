@@ -344,8 +344,9 @@ class TopicApisTest {
             DescribeTopicPartitionsRequestData.Cursor cursor = null;
             do {
                 DescribeTopicPartitionsResponseData response = describe(2, cursor);
-                response.topics().forEach(topic -> topic.partitions()
-                        .forEach(partition -> seen.add(topic.name() + partition.partitionIndex())));
+                response.topics()
+                        .forEach(topic -> topic.partitions()
+                                .forEach(partition -> seen.add(topic.name() + partition.partitionIndex())));
                 cursor = response.nextCursor() == null
                         ? null
                         : new DescribeTopicPartitionsRequestData.Cursor()

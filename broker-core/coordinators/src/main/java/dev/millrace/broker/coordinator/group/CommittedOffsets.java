@@ -64,8 +64,9 @@ public final class CommittedOffsets {
         for (long producerId : producersByGroup.getOrDefault(groupId, Set.of())) {
             OffsetTable pending = pendingByProducer.get(producerId);
             if (pending != null) {
-                pending.of(groupId).forEach((topic, entries) -> entries.keySet()
-                        .forEach(partition -> partitions.add(new TopicPartition(topic, partition))));
+                pending.of(groupId)
+                        .forEach((topic, entries) -> entries.keySet()
+                                .forEach(partition -> partitions.add(new TopicPartition(topic, partition))));
             }
         }
         return partitions;

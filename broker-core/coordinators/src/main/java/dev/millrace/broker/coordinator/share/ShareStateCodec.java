@@ -45,11 +45,13 @@ public final class ShareStateCodec implements EventCodec<ShareStateEvent> {
     }
 
     private static byte[] withBatches(RecordWriter value, ShareState state) {
-        value.compactArray(state.batches(), (writer, batch) -> writer.int64(batch.firstOffset())
-                .int64(batch.lastOffset())
-                .int8(batch.state())
-                .int16(batch.deliveryCount())
-                .noTagged());
+        value.compactArray(
+                state.batches(),
+                (writer, batch) -> writer.int64(batch.firstOffset())
+                        .int64(batch.lastOffset())
+                        .int8(batch.state())
+                        .int16(batch.deliveryCount())
+                        .noTagged());
         if (state.finishedCount() == ShareState.UNSET) {
             return value.noTagged().toBytes();
         }

@@ -787,8 +787,9 @@ class TransactionShardTest {
             }
             idle.loop.advance(7_000_000);
 
-            assertThat(idle.partition.batches()).allSatisfy(batch -> assertThat(batch.records())
-                    .hasSizeLessThanOrEqualTo(TransactionalIdExpirationRules.EXPIRED_MAX));
+            assertThat(idle.partition.batches())
+                    .allSatisfy(batch -> assertThat(batch.records())
+                            .hasSizeLessThanOrEqualTo(TransactionalIdExpirationRules.EXPIRED_MAX));
             assertThat(idle.status("id-0")).isEqualTo("none");
             assertThat(idle.status("id-" + TransactionalIdExpirationRules.EXPIRED_MAX))
                     .isEqualTo("none");

@@ -95,8 +95,9 @@ final class RecordMaker {
     /** Returns the record that stands for an empty index. */
     Optional<SourceRecord> ofEmptyIndex() {
         Map<String, Object> offset = new Position(config.field() == null ? null : 0L, -1).toOffset(shard);
-        return columns().map(columns -> new TableDescription(columns, List.of())
-                .toRecord(shard.descriptionPartition(), offset, topic, Schema.STRING_SCHEMA));
+        return columns()
+                .map(columns -> new TableDescription(columns, List.of())
+                        .toRecord(shard.descriptionPartition(), offset, topic, Schema.STRING_SCHEMA));
     }
 
     private Optional<Schema> columns() {

@@ -89,18 +89,16 @@ public final class Column {
         if (type.time() != null) {
             return type.convert(number);
         }
-        Object meant =
-                switch (valueType) {
-                    case DATE, TIMESTAMP, LOCAL_TIMESTAMP ->
-                        row.epoch().read(number.doubleValue(), NumberFormat.TIMESTAMP);
-                    case TIME -> row.epoch().read(number.doubleValue(), NumberFormat.TIME);
-                    case DURATION -> row.epoch().read(number.doubleValue(), NumberFormat.DURATION);
-                    case FLOAT64, STRING -> number;
-                    default ->
-                        number instanceof Double
-                                ? Numbers.toDecimal(number).round(SHOWN_DIGITS).stripTrailingZeros()
-                                : number;
-                };
+        Object meant = switch (valueType) {
+            case DATE, TIMESTAMP, LOCAL_TIMESTAMP -> row.epoch().read(number.doubleValue(), NumberFormat.TIMESTAMP);
+            case TIME -> row.epoch().read(number.doubleValue(), NumberFormat.TIME);
+            case DURATION -> row.epoch().read(number.doubleValue(), NumberFormat.DURATION);
+            case FLOAT64, STRING -> number;
+            default ->
+                number instanceof Double
+                        ? Numbers.toDecimal(number).round(SHOWN_DIGITS).stripTrailingZeros()
+                        : number;
+        };
         if (meant instanceof BadCell bad) {
             throw new ValueException(bad.reason());
         }

@@ -190,8 +190,9 @@ final class HeaderSearch {
         return touchesNext(row - 1)
                 && touchesNext(row)
                 && hasOnlyNames(top.get(row))
-                && top.get(row).filledColumns().allMatch(column -> above.nameOf(column)
-                        .isEmpty());
+                && top.get(row)
+                        .filledColumns()
+                        .allMatch(column -> above.nameOf(column).isEmpty());
     }
 
     private boolean touchesNext(int row) {

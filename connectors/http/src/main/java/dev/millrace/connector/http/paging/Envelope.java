@@ -200,8 +200,9 @@ public final class Envelope {
 
     /** Returns the flags which tell that rows come before this page. */
     Stream<String> flagsOfEarlierRows() {
-        return places(EARLIER).filter(this::isAboutRows).filter(place -> text(place)
-                .equals("true"));
+        return places(EARLIER)
+                .filter(this::isAboutRows)
+                .filter(place -> text(place).equals("true"));
     }
 
     private Optional<Boolean> hasMore(Predicate<String> counts) {

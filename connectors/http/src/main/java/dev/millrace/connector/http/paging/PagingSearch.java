@@ -88,8 +88,9 @@ public record PagingSearch(PageAddress address, Envelope page, List<ObjectNode> 
     }
 
     private boolean hasEmptyNext() {
-        return page.places(NEXT).filter(page::isAboutRows).anyMatch(place -> page.value(place)
-                .matches("|0|-1"));
+        return page.places(NEXT)
+                .filter(page::isAboutRows)
+                .anyMatch(place -> page.value(place).matches("|0|-1"));
     }
 
     /** The parameter {@code start} is also a usual filter, as in {@code start=2020}. */

@@ -83,12 +83,13 @@ public final class SignedRequests implements AuthManager {
                     .uri(request.requestUri())
                     .method(SdkHttpMethod.fromValue(request.method().name()));
             request.headers().entries().forEach(header -> plain.appendHeader(header.name(), header.value()));
-            SignedRequest signed = AwsV4HttpSigner.create().sign(each -> each.identity(currentKey())
-                    .request(plain.build())
-                    .payload(
-                            ContentStreamProvider.fromUtf8String(Objects.requireNonNullElse(request.encodedBody(), "")))
-                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
-                    .putProperty(AwsV4HttpSigner.REGION_NAME, region));
+            SignedRequest signed = AwsV4HttpSigner.create()
+                    .sign(each -> each.identity(currentKey())
+                            .request(plain.build())
+                            .payload(ContentStreamProvider.fromUtf8String(
+                                    Objects.requireNonNullElse(request.encodedBody(), "")))
+                            .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
+                            .putProperty(AwsV4HttpSigner.REGION_NAME, region));
             Map<String, String> headers = new HashMap<>();
             signed.request().forEachHeader((name, values) -> headers.put(name, String.join(",", values)));
             return ImmutableHTTPRequest.builder()

@@ -77,16 +77,15 @@ public final class TableFiles {
     }
 
     private FileLayout layout(Schema schema, MetricsConfig metrics) {
-        CompressionCodecName codec =
-                switch (table.get()
-                        .properties()
-                        .getOrDefault(TableProperties.PARQUET_COMPRESSION, "")
-                        .toLowerCase(Locale.ROOT)) {
-                    case "uncompressed" -> CompressionCodecName.UNCOMPRESSED;
-                    case "snappy" -> CompressionCodecName.SNAPPY;
-                    case "gzip" -> CompressionCodecName.GZIP;
-                    default -> CompressionCodecName.ZSTD;
-                };
+        CompressionCodecName codec = switch (table.get()
+                .properties()
+                .getOrDefault(TableProperties.PARQUET_COMPRESSION, "")
+                .toLowerCase(Locale.ROOT)) {
+            case "uncompressed" -> CompressionCodecName.UNCOMPRESSED;
+            case "snappy" -> CompressionCodecName.SNAPPY;
+            case "gzip" -> CompressionCodecName.GZIP;
+            default -> CompressionCodecName.ZSTD;
+        };
         return new FileLayout(
                 schema,
                 new PhysicalLayout(ParquetSchemaUtil.convert(schema, "table"), codec, ROW_GROUP_BYTES),

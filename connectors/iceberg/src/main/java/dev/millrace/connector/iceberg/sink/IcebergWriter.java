@@ -313,8 +313,9 @@ public final class IcebergWriter implements TableWriter {
 
     private void reportRows() {
         Map<String, Long> rows = new HashMap<>();
-        tables.loaded().forEach(table -> table.feeds()
-                .forEach(feed -> rows.merge(feed.topic(), table.state().rows(), Long::sum)));
+        tables.loaded()
+                .forEach(table -> table.feeds()
+                        .forEach(feed -> rows.merge(feed.topic(), table.state().rows(), Long::sum)));
         worker.figures().setRows(rows);
     }
 

@@ -70,8 +70,9 @@ final class RecordMapper {
     boolean lacks(int id) {
         return last != null
                 && !isInferred(last.shape.value())
-                && last.parts.stream().noneMatch(part -> TypeUtil.indexById(Types.StructType.of(part.column()))
-                        .containsKey(id));
+                && last.parts.stream()
+                        .noneMatch(part -> TypeUtil.indexById(Types.StructType.of(part.column()))
+                                .containsKey(id));
     }
 
     /** Returns the columns for which the schema of some row with a key has had no field. */

@@ -61,9 +61,14 @@ public final class PositionDeletes {
             return cached;
         }
         Map<String, RoaringBitmap> positions = new HashMap<>();
-        files.read(file, DeleteSchemaUtil.pathPosSchema().columns(), Map.of(), any -> true, (index, row) -> positions
-                .computeIfAbsent((String) requireNonNull(row[0]), first -> new RoaringBitmap())
-                .add(Math.toIntExact((Long) requireNonNull(row[1]))));
+        files.read(
+                file,
+                DeleteSchemaUtil.pathPosSchema().columns(),
+                Map.of(),
+                any -> true,
+                (index, row) -> positions
+                        .computeIfAbsent((String) requireNonNull(row[0]), first -> new RoaringBitmap())
+                        .add(Math.toIntExact((Long) requireNonNull(row[1]))));
         known.put(file.location(), positions);
         return positions;
     }

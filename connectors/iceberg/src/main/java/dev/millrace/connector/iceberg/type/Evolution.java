@@ -130,12 +130,11 @@ public final class Evolution {
             return old;
         }
         Type joined = types.join(old, wanted);
-        Type type =
-                switch (ofColumn) {
-                    case TEXT -> promotes(old, joined) ? joined : Types.StringType.get();
-                    case JOIN -> joined;
-                    default -> wanted;
-                };
+        Type type = switch (ofColumn) {
+            case TEXT -> promotes(old, joined) ? joined : Types.StringType.get();
+            case JOIN -> joined;
+            default -> wanted;
+        };
         isNarrowed |= ofColumn == Rule.FOLLOW && !type.equals(joined);
         needsRewrite |= !promotes(old, type);
         return type;

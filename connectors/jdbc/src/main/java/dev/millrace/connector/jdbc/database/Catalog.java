@@ -84,8 +84,9 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
      */
     public Map<TableName, String> list(@Nullable String catalog, @Nullable String schemaPattern) {
         Map<TableName, String> tables = database.call(handle -> tables(handle, catalog, schemaPattern, "%"));
-        tables.keySet().removeIf(table -> engine.systemSchemas()
-                .contains(Objects.toString(table.schema(), "").toLowerCase(Locale.ROOT)));
+        tables.keySet()
+                .removeIf(table -> engine.systemSchemas()
+                        .contains(Objects.toString(table.schema(), "").toLowerCase(Locale.ROOT)));
         rows(engine.shadowTablesQuery(), (row, context) -> name(row, 1)).forEach(name -> tables.replace(name, SHADOW));
         return tables;
     }

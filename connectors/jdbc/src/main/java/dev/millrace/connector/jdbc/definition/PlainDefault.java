@@ -66,19 +66,16 @@ public record PlainDefault(@Nullable String text, boolean isDay) {
                 default -> null;
             };
         }
-        Object value =
-                switch (type) {
-                    case STRING, UUID -> text;
-                    case JSON -> engine.takesJsonDefaults() ? text : null;
+        Object value = switch (type) {
+            case STRING, UUID -> text;
+            case JSON -> engine.takesJsonDefaults() ? text : null;
 
-                    case BOOLEAN ->
-                        text.matches("(?i)[01tf]|true|false") ? (Object) text.matches("(?i)1|t|true") : null;
-                    case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL ->
-                        text.matches("-?\\d+(\\.\\d*)?([eE][-+]?\\d{1,2})?") ? new BigDecimal(text) : null;
-                    case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP ->
-                        TIME.matcher(text).matches() ? text : null;
-                    default -> null;
-                };
+            case BOOLEAN -> text.matches("(?i)[01tf]|true|false") ? (Object) text.matches("(?i)1|t|true") : null;
+            case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL ->
+                text.matches("-?\\d+(\\.\\d*)?([eE][-+]?\\d{1,2})?") ? new BigDecimal(text) : null;
+            case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP -> TIME.matcher(text).matches() ? text : null;
+            default -> null;
+        };
         return value == null ? null : engine.dialect().types().literal(value);
     }
 }

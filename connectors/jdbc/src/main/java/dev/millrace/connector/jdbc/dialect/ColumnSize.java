@@ -25,13 +25,12 @@ public record ColumnSize(long bytesMax, String sql) {
     /** Returns the limit that the declared length or precision sets. */
     public static long declaredBytes(ResultSetMetaData columns, int column, ColumnType type) throws SQLException {
         int length = columns.getPrecision(column);
-        long bytes =
-                switch (type.kind()) {
-                    case TEXT, JSON -> length > 0 ? (long) length * CHARACTER_BYTES_MAX : UNLIMITED;
-                    case BYTES -> length > 0 ? length : UNLIMITED;
-                    case DECIMAL -> type.size() > 0 ? type.size() : UNLIMITED;
-                    default -> 0;
-                };
+        long bytes = switch (type.kind()) {
+            case TEXT, JSON -> length > 0 ? (long) length * CHARACTER_BYTES_MAX : UNLIMITED;
+            case BYTES -> length > 0 ? length : UNLIMITED;
+            case DECIMAL -> type.size() > 0 ? type.size() : UNLIMITED;
+            default -> 0;
+        };
         return type.element() != null ? UNLIMITED : SHORT_BYTES + bytes;
     }
 }

@@ -46,25 +46,23 @@ public interface SqlTypes {
     /** Reads a value. It is of another kind if the column's kind can't hold it, such as the decimal NaN. */
     default @Nullable Object read(ResultSet row, int column, ColumnType type) throws SQLException {
         Kind kind = type.kind();
-        Object value =
-                switch (kind) {
-                    case BOOLEAN -> row.getBoolean(column);
-                    case WHOLE_NUMBER ->
-                        switch (type.size()) {
-                            case Byte.SIZE -> row.getByte(column);
-                            case Short.SIZE -> row.getShort(column);
-                            case Integer.SIZE -> row.getInt(column);
-                            default -> row.getLong(column);
-                        };
-                    case FLOAT32 -> row.getFloat(column);
-                    case FLOAT64 -> row.getDouble(column);
-                    case DECIMAL -> decimal(row.getString(column));
-                    case ARRAY -> readArray(row, column, type.single());
-                    case BYTES -> row.getBytes(column);
-                    case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE ->
-                        row.getObject(column, type.javaClass());
-                    default -> row.getString(column);
+        Object value = switch (kind) {
+            case BOOLEAN -> row.getBoolean(column);
+            case WHOLE_NUMBER ->
+                switch (type.size()) {
+                    case Byte.SIZE -> row.getByte(column);
+                    case Short.SIZE -> row.getShort(column);
+                    case Integer.SIZE -> row.getInt(column);
+                    default -> row.getLong(column);
                 };
+            case FLOAT32 -> row.getFloat(column);
+            case FLOAT64 -> row.getDouble(column);
+            case DECIMAL -> decimal(row.getString(column));
+            case ARRAY -> readArray(row, column, type.single());
+            case BYTES -> row.getBytes(column);
+            case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> row.getObject(column, type.javaClass());
+            default -> row.getString(column);
+        };
         return row.wasNull() ? null : value;
     }
 

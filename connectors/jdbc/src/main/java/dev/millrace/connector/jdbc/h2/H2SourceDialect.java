@@ -30,12 +30,11 @@ record H2SourceDialect(SqlTypes types) implements SourceDialect {
     public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
         ColumnType type = types.type(columns, column);
         String text = "CHAR_LENGTH(" + asText(expression) + ")";
-        String sql =
-                switch (columns.getColumnType(column)) {
-                    case Types.ARRAY -> text + " + CARDINALITY(" + expression + ") * " + ColumnSize.ELEMENT_BYTES;
-                    case Types.VARCHAR, Types.CLOB -> "CHAR_LENGTH(" + expression + ")";
-                    default -> type.kind() == Kind.BYTES ? "OCTET_LENGTH(" + expression + ")" : text;
-                };
+        String sql = switch (columns.getColumnType(column)) {
+            case Types.ARRAY -> text + " + CARDINALITY(" + expression + ") * " + ColumnSize.ELEMENT_BYTES;
+            case Types.VARCHAR, Types.CLOB -> "CHAR_LENGTH(" + expression + ")";
+            default -> type.kind() == Kind.BYTES ? "OCTET_LENGTH(" + expression + ")" : text;
+        };
         return new ColumnSize(ColumnSize.declaredBytes(columns, column, type), sql);
     }
 

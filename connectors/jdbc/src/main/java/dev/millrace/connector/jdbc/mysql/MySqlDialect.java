@@ -271,12 +271,11 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public String storedText(ColumnType type) {
-        String cast =
-                switch (type.kind()) {
-                    case TEXT, PADDED_TEXT -> "CHAR";
-                    case TIMESTAMP_WITH_ZONE -> "DATETIME(" + type.scale() + ")";
-                    default -> type.name();
-                };
+        String cast = switch (type.kind()) {
+            case TEXT, PADDED_TEXT -> "CHAR";
+            case TIMESTAMP_WITH_ZONE -> "DATETIME(" + type.scale() + ")";
+            default -> type.name();
+        };
         return "SELECT CAST(CAST(? AS " + cast + ") AS CHAR)";
     }
 

@@ -375,12 +375,11 @@ final class MySqlEngine extends Engine {
 
     @Override
     public String drop(TableName table, Constraint constraint) {
-        String words =
-                switch (constraint.kind()) {
-                    case FOREIGN_KEY -> "FOREIGN KEY";
-                    case CHECK -> "CONSTRAINT";
-                    default -> "INDEX";
-                };
+        String words = switch (constraint.kind()) {
+            case FOREIGN_KEY -> "FOREIGN KEY";
+            case CHECK -> "CONSTRAINT";
+            default -> "INDEX";
+        };
         return "ALTER TABLE " + dialect.quote(table) + " DROP " + words + " " + dialect.quote(constraint.name());
     }
 

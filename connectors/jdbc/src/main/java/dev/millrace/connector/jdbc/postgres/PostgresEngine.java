@@ -184,12 +184,11 @@ final class PostgresEngine extends PostgresCatalog {
         ColumnType.Kind wanted = dialect.types().existing(type).kind();
         boolean toText = wanted == ColumnType.Kind.TEXT;
         String viaText = " USING " + name + "::text::" + type;
-        String using =
-                switch (column.type().kind()) {
-                    case BOOLEAN -> toText ? "" : " USING " + name + "::integer::text::" + type;
-                    case FLOAT32, FLOAT64 -> viaText;
-                    default -> toText || wanted == column.type().kind() ? "" : viaText;
-                };
+        String using = switch (column.type().kind()) {
+            case BOOLEAN -> toText ? "" : " USING " + name + "::integer::text::" + type;
+            case FLOAT32, FLOAT64 -> viaText;
+            default -> toText || wanted == column.type().kind() ? "" : viaText;
+        };
         String alter = alter(table, column.name());
         // USING does not convert the default.
         Optional<String> flag = column.type().kind() != ColumnType.Kind.BOOLEAN || toText

@@ -78,9 +78,10 @@ final class FormerTables implements Past {
         Relation relation = table.records.planner().relation();
         Map<String, Object> stored = new HashMap<>(table.revisionOffset());
         stored.put("identity", table.version.identity());
-        stored.compute("database", (field, none) -> Objects.requireNonNull(
-                        table.records.source().table())
-                .database());
+        stored.compute(
+                "database",
+                (field, none) ->
+                        Objects.requireNonNull(table.records.source().table()).database());
         StoredColumns.putList(stored, "name", table.name.parts());
         StoredColumns.putList(stored, "key", relation.primaryKey());
         StoredColumns.putList(

@@ -167,9 +167,10 @@ final class MirroredTable {
     boolean retypesColumnOf(MirroredTable former) {
         List<ResultColumn> before = former.records.planner().relation().columns();
         return state == State.STALE
-                && records.planner().relation().columns().stream().anyMatch(column -> before.stream()
-                        .anyMatch(old -> old.name().equals(column.name())
-                                && old.type().kind() != column.type().kind()));
+                && records.planner().relation().columns().stream()
+                        .anyMatch(column -> before.stream()
+                                .anyMatch(old -> old.name().equals(column.name())
+                                        && old.type().kind() != column.type().kind()));
     }
 
     String topic() {

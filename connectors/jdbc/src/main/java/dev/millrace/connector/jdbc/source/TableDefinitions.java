@@ -75,8 +75,9 @@ final class TableDefinitions {
 
     /** Returns whether one of a table's parents is selected. Ignores case, because SQLite reports names as the foreign key has them. */
     boolean hasSelectedParent(Relation relation) {
-        return relation.parents().stream().anyMatch(parent -> selected.stream()
-                .anyMatch(table -> table.name().table().equalsIgnoreCase(parent.table())));
+        return relation.parents().stream()
+                .anyMatch(parent ->
+                        selected.stream().anyMatch(table -> table.name().table().equalsIgnoreCase(parent.table())));
     }
 
     private boolean sendsChanges() {

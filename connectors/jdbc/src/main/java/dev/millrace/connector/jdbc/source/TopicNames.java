@@ -67,17 +67,14 @@ record TopicNames(String prefix, String format, boolean keepsNames, TableFilter 
         String schema = schemaOf(table.name());
         String plain = format.replace(SCHEMA, schema).replace(TABLE, filter.nameOf(table));
         String hash = TableHeader.hashSuffix(table.name().table());
-        String text =
-                switch (form) {
-                    case PLAIN -> plain;
-                    case WITH_SCHEMA -> schema + "." + plain;
-                    case WITH_HASH -> plain + hash;
-                    case WITH_SCHEMA_AND_HASH -> schema + "." + plain + hash;
-                    case UNIQUE ->
-                        plain
-                                + TableHeader.hashSuffix(
-                                        schema + "." + table.name().table());
-                };
+        String text = switch (form) {
+            case PLAIN -> plain;
+            case WITH_SCHEMA -> schema + "." + plain;
+            case WITH_HASH -> plain + hash;
+            case WITH_SCHEMA_AND_HASH -> schema + "." + plain + hash;
+            case UNIQUE ->
+                plain + TableHeader.hashSuffix(schema + "." + table.name().table());
+        };
         return ILLEGAL.matcher(text).replaceAll("_");
     }
 

@@ -85,8 +85,9 @@ class DatabaseTest {
             statement.execute(begin);
             assertThat(ids(statement)).isNull();
             assertThatThrownBy(() -> insert(database, 1))
-                    .isInstanceOfSatisfying(JdbiException.class, e -> assertThat(database.isTransient(e))
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            JdbiException.class,
+                            e -> assertThat(database.isTransient(e)).isTrue());
             statement.execute("ROLLBACK");
 
             assertThatThrownBy(() -> insert(database, 2, 2)).hasMessageContaining("UNIQUE");

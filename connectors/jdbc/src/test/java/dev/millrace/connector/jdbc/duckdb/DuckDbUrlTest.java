@@ -98,8 +98,9 @@ class DuckDbUrlTest {
             }
             String fatal = "insert into t values (1); set debug_checkpoint_abort = 'before_header'; checkpoint";
             assertThatThrownBy(() -> first.run(handle -> Engine.execute(handle, fatal)))
-                    .isInstanceOfSatisfying(JdbiException.class, e -> assertThat(first.isTransient(e))
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            JdbiException.class,
+                            e -> assertThat(first.isTransient(e)).isTrue());
 
             try {
                 second.define("from t");

@@ -139,19 +139,18 @@ abstract sealed class Column {
         @Override
         @Nullable
         Object decodeValue(ByteBuffer row) throws ValueException {
-            Object raw =
-                    switch (stored.physical()) {
-                        case BOOLEAN -> row.get() != 0;
-                        case INT32 -> row.getInt();
-                        case INT64 -> row.getLong();
-                        case FLOAT -> row.getFloat();
-                        case DOUBLE -> row.getDouble();
-                        default -> {
-                            byte[] bytes = new byte[row.getInt()];
-                            row.get(bytes);
-                            yield Binary.fromConstantByteBuffer(ByteBuffer.wrap(bytes));
-                        }
-                    };
+            Object raw = switch (stored.physical()) {
+                case BOOLEAN -> row.get() != 0;
+                case INT32 -> row.getInt();
+                case INT64 -> row.getLong();
+                case FLOAT -> row.getFloat();
+                case DOUBLE -> row.getDouble();
+                default -> {
+                    byte[] bytes = new byte[row.getInt()];
+                    row.get(bytes);
+                    yield Binary.fromConstantByteBuffer(ByteBuffer.wrap(bytes));
+                }
+            };
             Object value = loaded.toConnect().apply(raw);
             return loaded.schema().name() == null ? value : ConnectValues.toJava(loaded.schema(), value);
         }

@@ -110,8 +110,9 @@ class RowGroupsTest {
             List<BlockMetaData> groups = file.getRowGroups();
 
             assertThat(file.getRecordCount()).isEqualTo(5_000);
-            assertThat(groups).hasSizeGreaterThan(2).allSatisfy(group -> assertThat(group.getCompressedSize())
-                    .isLessThan(110_000));
+            assertThat(groups)
+                    .hasSizeGreaterThan(2)
+                    .allSatisfy(group -> assertThat(group.getCompressedSize()).isLessThan(110_000));
         }
     }
 

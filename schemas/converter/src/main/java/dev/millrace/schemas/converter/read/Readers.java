@@ -76,14 +76,13 @@ final class Readers {
         if (++depth > BinaryInput.DEPTH_MAX) {
             throw BinaryInput.tooDeep(BinaryInput.DEPTH_MAX);
         }
-        Decoding decoding =
-                switch (type.getType()) {
-                    case NULL -> NULL;
-                    case RECORD -> record(type);
-                    case ARRAY -> AvroTypes.isEntryList(type) ? entryList(type) : array(type);
-                    case MAP -> map(type, mapKey(type), of(type.getValueType()));
-                    default -> scalar(Scalar.of(type));
-                };
+        Decoding decoding = switch (type.getType()) {
+            case NULL -> NULL;
+            case RECORD -> record(type);
+            case ARRAY -> AvroTypes.isEntryList(type) ? entryList(type) : array(type);
+            case MAP -> map(type, mapKey(type), of(type.getValueType()));
+            default -> scalar(Scalar.of(type));
+        };
         depth--;
         return Defaults.ofType(decoding, type);
     }

@@ -85,8 +85,9 @@ public final class Decimals {
         }
         return new Scalar(
                 schema,
-                new AvroScalar(in -> rescaled(written.decoder().read(in), scale), (value, out) -> written.encoder()
-                        .write(rescaled(value, scale), out)));
+                new AvroScalar(
+                        in -> rescaled(written.decoder().read(in), scale),
+                        (value, out) -> written.encoder().write(rescaled(value, scale), out)));
     }
 
     private static BigDecimal rescaled(@Nullable Object decimal, int scale) throws ValueException {

@@ -88,12 +88,11 @@ public final class AvroSchemas {
         if (schema.type() == Schema.Type.STRUCT || isEnum(schema) || isFixed(schema) || hasEntries(schema)) {
             return named(schema, namespace);
         }
-        org.apache.avro.Schema type =
-                switch (schema.type()) {
-                    case ARRAY -> org.apache.avro.Schema.createArray(type(schema.valueSchema(), namespace));
-                    case MAP -> map(schema, namespace);
-                    default -> AvroTypes.create(ConnectTypes.carrier(schema));
-                };
+        org.apache.avro.Schema type = switch (schema.type()) {
+            case ARRAY -> org.apache.avro.Schema.createArray(type(schema.valueSchema(), namespace));
+            case MAP -> map(schema, namespace);
+            default -> AvroTypes.create(ConnectTypes.carrier(schema));
+        };
         return annotations.add(schema, type, false);
     }
 

@@ -221,9 +221,11 @@ final class Branches {
     private JsonNode intersection(JsonNode one, JsonNode other) {
         return intersections
                 .computeIfAbsent(one, first -> new IdentityHashMap<>())
-                .computeIfAbsent(other, second -> Trees.NODES
-                        .objectNode()
-                        .set("allOf", Trees.NODES.arrayNode().add(one).add(other)));
+                .computeIfAbsent(
+                        other,
+                        second -> Trees.NODES
+                                .objectNode()
+                                .set("allOf", Trees.NODES.arrayNode().add(one).add(other)));
     }
 
     private ObjectNode copy(ObjectNode schema) {

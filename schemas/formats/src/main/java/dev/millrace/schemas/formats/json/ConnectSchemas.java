@@ -131,28 +131,26 @@ final class ConnectSchemas {
 
     private SchemaBuilder single(ObjectNode branch) {
         String declared = branch.path(Keywords.TYPE).asText("");
-        SchemaBuilder schema =
-                switch (declared.isEmpty() || declared.equals("map") ? typeOf(branch) : declared) {
-                    case "boolean" -> withValues(SchemaBuilder.bool(), Branches.valuesOf(branch));
-                    case "int8" -> SchemaBuilder.int8();
-                    case "int16" -> SchemaBuilder.int16();
-                    case "int32" -> SchemaBuilder.int32();
-                    case "int64", "integer" ->
-                        use == Use.WIDE && exceedsInt64(branch)
-                                ? ConnectTypes.decimal(0, 0)
-                                : withValues(SchemaBuilder.int64(), Branches.valuesOf(branch));
-                    case "float32" -> SchemaBuilder.float32();
-                    case "float64", "number" -> SchemaBuilder.float64();
-                    case "bytes" -> SchemaBuilder.bytes();
-                    case "string" -> withValues(SchemaBuilder.string(), Branches.valuesOf(branch));
-                    case "array" -> within(branch.path("items"), () -> array(branch, declared.equals("map")));
-                    case "object" ->
-                        within(
-                                branch.path(
-                                        branch.path("properties").isEmpty() ? "additionalProperties" : "properties"),
-                                () -> object(branch));
-                    default -> Embedded.builder();
-                };
+        SchemaBuilder schema = switch (declared.isEmpty() || declared.equals("map") ? typeOf(branch) : declared) {
+            case "boolean" -> withValues(SchemaBuilder.bool(), Branches.valuesOf(branch));
+            case "int8" -> SchemaBuilder.int8();
+            case "int16" -> SchemaBuilder.int16();
+            case "int32" -> SchemaBuilder.int32();
+            case "int64", "integer" ->
+                use == Use.WIDE && exceedsInt64(branch)
+                        ? ConnectTypes.decimal(0, 0)
+                        : withValues(SchemaBuilder.int64(), Branches.valuesOf(branch));
+            case "float32" -> SchemaBuilder.float32();
+            case "float64", "number" -> SchemaBuilder.float64();
+            case "bytes" -> SchemaBuilder.bytes();
+            case "string" -> withValues(SchemaBuilder.string(), Branches.valuesOf(branch));
+            case "array" -> within(branch.path("items"), () -> array(branch, declared.equals("map")));
+            case "object" ->
+                within(
+                        branch.path(branch.path("properties").isEmpty() ? "additionalProperties" : "properties"),
+                        () -> object(branch));
+            default -> Embedded.builder();
+        };
         if (!Embedded.is(schema)) {
             describe(schema, branch);
         }

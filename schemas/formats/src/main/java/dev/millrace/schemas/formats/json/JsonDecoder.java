@@ -178,19 +178,18 @@ final class JsonDecoder {
             return sum(entries.values().stream().mapToLong(item -> distance(schema.valueSchema(), item)));
         }
         Map<String, String> parameters = ConnectTypes.parameters(schema);
-        boolean fits =
-                switch (schema.type()) {
-                    case BOOLEAN -> value instanceof Boolean;
-                    case INT8, INT16, INT32, INT64 ->
-                        value instanceof Long
-                                || (value instanceof BigDecimal number
-                                        && number.stripTrailingZeros().scale() <= 0);
-                    case FLOAT32, FLOAT64 -> value instanceof Number;
-                    case STRING -> value instanceof String;
-                    case BYTES -> value instanceof String || (value instanceof Number && schema.name() != null);
-                    case MAP -> !Keywords.isObject(schema) && value instanceof List;
-                    case ARRAY, STRUCT -> false;
-                };
+        boolean fits = switch (schema.type()) {
+            case BOOLEAN -> value instanceof Boolean;
+            case INT8, INT16, INT32, INT64 ->
+                value instanceof Long
+                        || (value instanceof BigDecimal number
+                                && number.stripTrailingZeros().scale() <= 0);
+            case FLOAT32, FLOAT64 -> value instanceof Number;
+            case STRING -> value instanceof String;
+            case BYTES -> value instanceof String || (value instanceof Number && schema.name() != null);
+            case MAP -> !Keywords.isObject(schema) && value instanceof List;
+            case ARRAY, STRUCT -> false;
+        };
         return fits && (!parameters.containsKey(Keywords.ENUM) || parameters.containsKey(Keywords.ENUM + "." + value))
                 ? 0
                 : UNFIT;

@@ -23,13 +23,12 @@ record Carried(Schema schema, LogicalType type, Object value) {
 
     /** Returns the value for a scalar field, whose options may name a logical type. */
     Object forScalar(FieldDescriptor field, @Nullable LogicalType ofField) throws ValueException {
-        boolean isAlike =
-                switch (field.getJavaType()) {
-                    case INT, LONG -> type.isCount();
-                    case STRING -> value instanceof String;
-                    case BYTE_STRING -> type == LogicalType.BITS;
-                    default -> false;
-                };
+        boolean isAlike = switch (field.getJavaType()) {
+            case INT, LONG -> type.isCount();
+            case STRING -> value instanceof String;
+            case BYTE_STRING -> type == LogicalType.BITS;
+            default -> false;
+        };
         if (ofField == type || (ofField == null && isAlike)) {
             return value instanceof java.util.Date ? type.toCarrier(java()) : value;
         }

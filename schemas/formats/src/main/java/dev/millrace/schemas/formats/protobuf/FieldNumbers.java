@@ -61,8 +61,9 @@ final class FieldNumbers {
                         message.addReservedRangeBuilder().setStart(number).setEnd(number + 1));
         return former.entrySet().stream()
                 .filter(field -> !used.contains(field.getValue()))
-                .collect(Collectors.toMap(field -> Parameters.DROPPED + field.getKey(), field -> field.getValue()
-                        .toString()));
+                .collect(Collectors.toMap(
+                        field -> Parameters.DROPPED + field.getKey(),
+                        field -> field.getValue().toString()));
     }
 
     private static Map<String, Integer> formerNumbers(Descriptor latest) {

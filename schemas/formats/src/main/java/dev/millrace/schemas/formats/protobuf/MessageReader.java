@@ -136,16 +136,14 @@ final class MessageReader {
 
     private @Nullable Object single(FieldDescriptor field, @Nullable LogicalType logical, Object value)
             throws ValueException {
-        Object plain =
-                switch (field.getType()) {
-                    case MESSAGE -> message((Message) value);
-                    case UINT32, FIXED32 -> Long.valueOf(Integer.toUnsignedLong((Integer) value));
-                    case UINT64, FIXED64 ->
-                        (Long) value >= 0 ? value : new BigDecimal(Long.toUnsignedString((Long) value));
-                    case BYTES -> ((ByteString) value).toByteArray();
-                    case ENUM -> symbol(field, (EnumValueDescriptor) value);
-                    default -> value;
-                };
+        Object plain = switch (field.getType()) {
+            case MESSAGE -> message((Message) value);
+            case UINT32, FIXED32 -> Long.valueOf(Integer.toUnsignedLong((Integer) value));
+            case UINT64, FIXED64 -> (Long) value >= 0 ? value : new BigDecimal(Long.toUnsignedString((Long) value));
+            case BYTES -> ((ByteString) value).toByteArray();
+            case ENUM -> symbol(field, (EnumValueDescriptor) value);
+            default -> value;
+        };
         if (!decodes || logical == null || plain == null) {
             return plain;
         }

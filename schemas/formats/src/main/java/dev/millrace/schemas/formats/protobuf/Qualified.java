@@ -20,10 +20,11 @@ final class Qualified {
         file.getMessageTypes().forEach(type -> message(type, proto.getMessageTypeBuilder(type.getIndex())));
         file.getExtensions().forEach(field -> field(field, proto.getExtensionBuilder(field.getIndex())));
         file.getServices()
-                .forEach(service -> service.getMethods().forEach(call -> proto.getServiceBuilder(service.getIndex())
-                        .getMethodBuilder(call.getIndex())
-                        .setInputType("." + call.getInputType().getFullName())
-                        .setOutputType("." + call.getOutputType().getFullName())));
+                .forEach(service -> service.getMethods()
+                        .forEach(call -> proto.getServiceBuilder(service.getIndex())
+                                .getMethodBuilder(call.getIndex())
+                                .setInputType("." + call.getInputType().getFullName())
+                                .setOutputType("." + call.getOutputType().getFullName())));
         return proto.build();
     }
 

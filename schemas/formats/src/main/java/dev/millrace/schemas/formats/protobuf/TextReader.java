@@ -240,9 +240,10 @@ final class TextReader {
 
     private List<FieldDescriptorProto> extensions(List<ExtendElement> declarations, Options options) {
         return declarations.stream()
-                .flatMap(extend -> extend.getFields().stream().map(field -> field(field, options)
-                        .setExtendee(extend.getName())
-                        .build()))
+                .flatMap(extend -> extend.getFields().stream()
+                        .map(field -> field(field, options)
+                                .setExtendee(extend.getName())
+                                .build()))
                 .toList();
     }
 

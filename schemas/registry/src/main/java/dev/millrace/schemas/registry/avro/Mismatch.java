@@ -26,18 +26,17 @@ record Mismatch(SchemaIncompatibilityType type, @Nullable Path path, Schema read
 
     /** Returns a clause for the user. It ends with Avro's name for the mismatch, which tools look for. */
     String describe() {
-        String problem =
-                switch (type) {
-                    case READER_FIELD_MISSING_DEFAULT_VALUE -> "is not written and has no default";
-                    case MISSING_ENUM_SYMBOLS -> "lacks the symbol " + detail + ", and the enum has no default";
-                    case MISSING_UNION_BRANCH -> "has no branch for " + writer.getFullName();
-                    case FIXED_SIZE_MISMATCH ->
-                        "is written with " + writer.getFixedSize() + " bytes and read with " + reader.getFixedSize();
-                    case NAME_MISMATCH, TYPE_MISMATCH ->
-                        detail.isEmpty()
-                                ? "is written as " + writer.getFullName() + " and read as " + reader.getFullName()
-                                : "matches a second written field by its alias " + detail;
-                };
+        String problem = switch (type) {
+            case READER_FIELD_MISSING_DEFAULT_VALUE -> "is not written and has no default";
+            case MISSING_ENUM_SYMBOLS -> "lacks the symbol " + detail + ", and the enum has no default";
+            case MISSING_UNION_BRANCH -> "has no branch for " + writer.getFullName();
+            case FIXED_SIZE_MISMATCH ->
+                "is written with " + writer.getFixedSize() + " bytes and read with " + reader.getFixedSize();
+            case NAME_MISMATCH, TYPE_MISMATCH ->
+                detail.isEmpty()
+                        ? "is written as " + writer.getFullName() + " and read as " + reader.getFullName()
+                        : "matches a second written field by its alias " + detail;
+        };
         return place() + " " + problem + " (" + type + ")";
     }
 

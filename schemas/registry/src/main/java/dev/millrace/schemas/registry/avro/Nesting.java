@@ -34,14 +34,13 @@ final class Nesting {
     private int levels(Schema use, int above) {
         budget.spend(1);
         Schema schema = SchemaResolver.isUnresolvedSchema(use) ? definitionOf(use) : use;
-        int levels =
-                switch (schema.getType()) {
-                    case ARRAY -> 1 + levels(schema.getElementType(), budget.reach(above + 1));
-                    case MAP -> 1 + levels(schema.getValueType(), budget.reach(above + 1));
-                    case UNION -> unionLevels(schema, above);
-                    case RECORD -> recordLevels(schema, above);
-                    default -> 0;
-                };
+        int levels = switch (schema.getType()) {
+            case ARRAY -> 1 + levels(schema.getElementType(), budget.reach(above + 1));
+            case MAP -> 1 + levels(schema.getValueType(), budget.reach(above + 1));
+            case UNION -> unionLevels(schema, above);
+            case RECORD -> recordLevels(schema, above);
+            default -> 0;
+        };
         budget.reach(above + levels);
         return levels;
     }

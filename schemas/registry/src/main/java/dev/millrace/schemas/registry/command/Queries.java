@@ -107,15 +107,17 @@ public final class Queries {
      * @param subject chooses the context, and is preferred among the subjects with the id; may be empty
      */
     public Optional<SchemaVersion> withId(int id, String subject) {
-        return versions.withIdUnder(subject, id).findFirst().or(() -> versions.withId(Subjects.context(subject), id)
-                .findFirst());
+        return versions.withIdUnder(subject, id)
+                .findFirst()
+                .or(() -> versions.withId(Subjects.context(subject), id).findFirst());
     }
 
     /** Returns all versions that have the schema which {@link #withId} finds. */
     public Optional<List<SchemaVersion>> uses(int id, String subject, Visibility visibility) {
-        return withId(id, subject).map(found -> versions.withId(Subjects.context(found.subject()), id)
-                .filter(version -> visibility.shows(version.deleted()))
-                .toList());
+        return withId(id, subject)
+                .map(found -> versions.withId(Subjects.context(found.subject()), id)
+                        .filter(version -> visibility.shows(version.deleted()))
+                        .toList());
     }
 
     public Optional<SchemaVersion> withGuid(UUID guid) {

@@ -31,10 +31,12 @@ final class SchemaRoutes {
     List<Route> routes() {
         return List.of(
                 Route.of("GET /schemas", this::schemas),
-                Route.of("GET /schemas/types", request -> Json.array()
-                        .add(Definition.JSON)
-                        .add(Definition.PROTOBUF)
-                        .add(Definition.AVRO)),
+                Route.of(
+                        "GET /schemas/types",
+                        request -> Json.array()
+                                .add(Definition.JSON)
+                                .add(Definition.PROTOBUF)
+                                .add(Definition.AVRO)),
                 Route.of("GET /schemas/ids/{id}", this::withId),
                 Route.of("GET /schemas/ids/{id}/schema", request -> Answers.bareSchema(withId(request))),
                 Route.of("GET /schemas/ids/{id}/subjects", this::subjects),
@@ -50,8 +52,10 @@ final class SchemaRoutes {
     }
 
     private JsonNode withId(Request request) {
-        ObjectNode answer = known(request, () -> queries.withId(id(request), subject(request))
-                .map(version -> answer(Answers.key(version), version, request)));
+        ObjectNode answer = known(
+                request,
+                () -> queries.withId(id(request), subject(request))
+                        .map(version -> answer(Answers.key(version), version, request)));
         return request.flag("fetchMaxId") ? answer.put("maxId", log.read(queries::maxId)) : answer;
     }
 

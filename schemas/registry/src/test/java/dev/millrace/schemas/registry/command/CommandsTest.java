@@ -287,8 +287,9 @@ class CommandsTest {
     }
 
     private static void assertRefused(Runnable command, ErrorCode code) {
-        assertThatThrownBy(command::run).isInstanceOfSatisfying(RegistryException.class, e -> assertThat(e.code())
-                .isEqualTo(code));
+        assertThatThrownBy(command::run)
+                .isInstanceOfSatisfying(
+                        RegistryException.class, e -> assertThat(e.code()).isEqualTo(code));
     }
 
     private static String quoted(String json) {

@@ -87,11 +87,12 @@ public final class DocsCommand extends Command {
     }
 
     private static Path cache() {
-        return variable("MILLRACE_CACHE").orElseGet(() -> variable("XDG_CACHE_HOME")
-                .orElse(variable("HOME")
-                        .orElse(Path.of(System.getProperty("user.home")))
-                        .resolve(".cache"))
-                .resolve("millrace"));
+        return variable("MILLRACE_CACHE")
+                .orElseGet(() -> variable("XDG_CACHE_HOME")
+                        .orElse(variable("HOME")
+                                .orElse(Path.of(System.getProperty("user.home")))
+                                .resolve(".cache"))
+                        .resolve("millrace"));
     }
 
     private static Optional<Path> variable(String name) {

@@ -155,9 +155,12 @@ public final class CopyCommand extends Command {
                 || (input.tables().size() == 1 && !input.tables().get(0).contains("*"))) {
             return null;
         }
-        List<String> topics =
-                DataOptions.read(input, "FROM", invocation, LISTING_TIMEOUT, source -> source.sample(1, LISTING_TIMEOUT)
-                        .topics());
+        List<String> topics = DataOptions.read(
+                input,
+                "FROM",
+                invocation,
+                LISTING_TIMEOUT,
+                source -> source.sample(1, LISTING_TIMEOUT).topics());
         if (topics.size() != 1) {
             throw new UserError((invocation.has("table") ? "--table" : "TO") + " takes one table, but FROM has "
                     + DataSample.tables(topics) + ": name one with --tables");

@@ -141,10 +141,11 @@ public final class ExplainCommand extends ResultCommand {
     /** Returns the plans of the jobs in SQL as comments. */
     private static List<String> queries(Plan plan) {
         List<String> lines = new ArrayList<>();
-        plan.jobs().forEach((name, job) -> job.query().ifPresent(query -> {
-            lines.addAll(List.of("", "# " + name + " computes:"));
-            Explanation.of(query).lines().forEach(line -> lines.add("#   " + line));
-        }));
+        plan.jobs()
+                .forEach((name, job) -> job.query().ifPresent(query -> {
+                    lines.addAll(List.of("", "# " + name + " computes:"));
+                    Explanation.of(query).lines().forEach(line -> lines.add("#   " + line));
+                }));
         return lines;
     }
 

@@ -110,10 +110,11 @@ class DocsCommandTest {
     void leaves_other_files_and_folders_alone() throws Exception {
         Path own = Files.writeString(folder.resolve("index.html"), "mine");
 
-        assertThat(List.of(folder, own, own.resolve("below"))).allSatisfy(target -> assertThatThrownBy(
-                        () -> SiteFolder.write(Map.of("index.html", new byte[1]), target))
-                .isInstanceOf(UserError.class)
-                .hasMessageContainingAll(target.toString(), "--out"));
+        assertThat(List.of(folder, own, own.resolve("below")))
+                .allSatisfy(target -> assertThatThrownBy(
+                                () -> SiteFolder.write(Map.of("index.html", new byte[1]), target))
+                        .isInstanceOf(UserError.class)
+                        .hasMessageContainingAll(target.toString(), "--out"));
         assertThat(folder.toFile().list()).containsExactly("index.html");
         assertThat(own).hasContent("mine");
     }

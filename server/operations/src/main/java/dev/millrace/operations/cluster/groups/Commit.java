@@ -24,14 +24,19 @@ record Commit(long offset, @Nullable Long lag) {
             Admin admin, GroupType type, List<String> groups) {
         if (type == GroupType.SHARE) {
             var result = admin.listShareGroupOffsets(each(groups, group -> new ListShareGroupOffsetsSpec()));
-            return each(groups, group -> result.partitionsToOffsetInfo(group)
-                    .thenApply(found -> convert(
-                            found,
-                            info -> new Commit(info.startOffset(), info.lag().orElse(null)))));
+            return each(
+                    groups,
+                    group -> result.partitionsToOffsetInfo(group)
+                            .thenApply(found -> convert(
+                                    found,
+                                    info -> new Commit(
+                                            info.startOffset(), info.lag().orElse(null)))));
         }
         var result = admin.listConsumerGroupOffsets(each(groups, group -> new ListConsumerGroupOffsetsSpec()));
-        return each(groups, group -> result.partitionsToOffsetAndMetadata(group)
-                .thenApply(found -> convert(found, committed -> new Commit(committed.offset(), null))));
+        return each(
+                groups,
+                group -> result.partitionsToOffsetAndMetadata(group)
+                        .thenApply(found -> convert(found, committed -> new Commit(committed.offset(), null))));
     }
 
     private static <T> Map<String, T> each(List<String> groups, Function<String, T> value) {

@@ -72,8 +72,9 @@ public final class Groups implements Catalog.Source<GroupSummary> {
     /** Measures those of the groups that have offsets in a topic, with their lag in that topic alone. */
     public Map<String, GroupSummary> measureIn(String topic, List<GroupSummary> listed) {
         var commits = client.deadline().awaitEach(commits(listed));
-        commits.values().forEach(group -> group.keySet()
-                .removeIf(partition -> !partition.topic().equals(topic)));
+        commits.values()
+                .forEach(group ->
+                        group.keySet().removeIf(partition -> !partition.topic().equals(topic)));
         commits.values().removeIf(Map::isEmpty);
         List<GroupSummary> readers = listed.stream()
                 .filter(group -> commits.containsKey(group.name()))

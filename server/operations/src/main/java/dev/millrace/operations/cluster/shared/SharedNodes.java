@@ -74,7 +74,9 @@ public final class SharedNodes {
     /** Returns the offline and under-replicated partitions; empty while the first answers are awaited. */
     public Optional<List<TroubledPartition>> troubled(Deadline deadline) {
         nodes.refresh();
-        return partitions.get(deadline).flatMap(described -> nodes.get(deadline)
-                .map(view -> view.value().with(described.value()).troubled()));
+        return partitions
+                .get(deadline)
+                .flatMap(described -> nodes.get(deadline)
+                        .map(view -> view.value().with(described.value()).troubled()));
     }
 }

@@ -215,8 +215,11 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
 
     private static Removed removed(TopicDescription topic, Ranges ranges) {
         return new Removed(
-                topic.name(), topic.partitions().size(), Sums.of(topic.partitions(), partition -> PartitionState.of(
-                                topic.name(), partition, ranges, LogSizes.UNKNOWN)
-                        .records()));
+                topic.name(),
+                topic.partitions().size(),
+                Sums.of(
+                        topic.partitions(),
+                        partition -> PartitionState.of(topic.name(), partition, ranges, LogSizes.UNKNOWN)
+                                .records()));
     }
 }

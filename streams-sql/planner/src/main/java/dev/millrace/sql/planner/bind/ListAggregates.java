@@ -29,9 +29,9 @@ record ListAggregates(AggregateCalls calls, List<Order> order, Aggregate.Kind ki
 
     /** Returns one order for the lists among some aggregates, so that their elements line up: that of the input, and then by their columns. */
     static List<Order> tiesOf(Block block, List<Term> aggregates) {
-        List<Term> lists =
-                only(map(aggregates, term -> term.is("FILTER") ? term.operand(0) : term), term -> term.function()
-                        .endsWith("_agg"));
+        List<Term> lists = only(
+                map(aggregates, term -> term.is("FILTER") ? term.operand(0) : term),
+                term -> term.function().endsWith("_agg"));
         List<Term> names = lists.size() < 2
                 ? List.of()
                 : lists.stream()

@@ -127,9 +127,10 @@ public final class Queries {
     private Rows bind(SqlNode query, Scope scope, @Nullable SqlOrderBy tail) {
         variables.countOperator();
         if (query instanceof SqlSelect select) {
-            return Block.at(Terms.lineOf(select), () -> new Select(
-                            this, new From(this, scope, List.of()).bind(select.getFrom()), scope, tail)
-                    .bind(select));
+            return Block.at(
+                    Terms.lineOf(select),
+                    () -> new Select(this, new From(this, scope, List.of()).bind(select.getFrom()), scope, tail)
+                            .bind(select));
         } else if (query instanceof SqlWith with) {
             return bind(with.body, define(with, scope), tail);
         } else if (query instanceof SqlOrderBy && tail != null && tail.orderList.isEmpty()) {

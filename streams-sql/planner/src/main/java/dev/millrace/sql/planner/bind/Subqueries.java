@@ -159,8 +159,11 @@ record Subqueries(Block block) {
     }
 
     private Expression array(Rows rows, List<Relation.Order> order) {
-        var calls = new AggregateCalls(block, false, null, measure -> total(rows.relation(), "array", List.of(measure))
-                .get(0));
+        var calls = new AggregateCalls(
+                block,
+                false,
+                null,
+                measure -> total(rows.relation(), "array", List.of(measure)).get(0));
         return call(
                 "coalesce",
                 new ListAggregates(calls, order).bind("array_agg", rows.values()),

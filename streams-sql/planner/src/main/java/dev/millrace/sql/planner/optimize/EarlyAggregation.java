@@ -71,9 +71,12 @@ record EarlyAggregation(Variables variables) {
                     && groups.stream().allMatch(EarlyAggregation::hasOneForm)
                     && !isUnique(side, groups)) {
                 boolean left = at == 0;
-                return inTwoSteps(grouped, side, groups, part -> join.on(
-                                left ? part : join.left(), left ? join.right() : part, join.expressions())
-                        .extend(late));
+                return inTwoSteps(
+                        grouped,
+                        side,
+                        groups,
+                        part -> join.on(left ? part : join.left(), left ? join.right() : part, join.expressions())
+                                .extend(late));
             }
         }
         return grouped;

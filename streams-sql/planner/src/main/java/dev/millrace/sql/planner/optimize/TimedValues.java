@@ -83,12 +83,11 @@ final class TimedValues {
             return null;
         }
         String operator = ((Call) value).function();
-        String mirrored =
-                switch (operator) {
-                    case "<", "<=" -> operator.replace('<', '>');
-                    case ">", ">=" -> operator.replace('>', '<');
-                    default -> operator;
-                };
+        String mirrored = switch (operator) {
+            case "<", "<=" -> operator.replace('<', '>');
+            case ">", ">=" -> operator.replace('>', '<');
+            default -> operator;
+        };
         Expression left = arguments(value).get(0);
         Expression right = arguments(value).get(1);
         if (Now.isReadBy(left)) {

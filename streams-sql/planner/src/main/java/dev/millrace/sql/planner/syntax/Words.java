@@ -142,13 +142,11 @@ final class Words {
     }
 
     static SqlException unexpected(String word, int line) {
-        String problem =
-                switch (word) {
-                    case "", ";" -> "the query ends too early: complete it";
-                    case "'", "\"" -> "a quote has no end: close it with " + word;
-                    default ->
-                        "unexpected '%.40s': check the syntax there, or put a name in double quotes".formatted(word);
-                };
+        String problem = switch (word) {
+            case "", ";" -> "the query ends too early: complete it";
+            case "'", "\"" -> "a quote has no end: close it with " + word;
+            default -> "unexpected '%.40s': check the syntax there, or put a name in double quotes".formatted(word);
+        };
         return new SqlException(problem, line, null);
     }
 }

@@ -57,8 +57,9 @@ final class UniformHeterogeneousAssignment {
         Map<String, SortedSet<PartitionId>> assignment = new HashMap<>();
         loads.keySet().forEach(memberId -> assignment.put(memberId, new TreeSet<>()));
         for (SubscribedTopic topic : topics) {
-            topic.owned().forEach((memberId, partitions) -> Objects.requireNonNull(assignment.get(memberId))
-                    .addAll(partitions));
+            topic.owned()
+                    .forEach((memberId, partitions) ->
+                            Objects.requireNonNull(assignment.get(memberId)).addAll(partitions));
         }
         return assignment;
     }

@@ -55,8 +55,10 @@ record ClassicMemberRules(ConsumerGroupDecision draft, ClusterTopics topics, Gro
 
     @Override
     public Decision<GroupEvent> sync(SyncGroup command) {
-        return decide(command.callback(), () -> synced(command.request()), refusal -> new SyncGroupResponseData()
-                .setErrorCode(refusal.code()));
+        return decide(
+                command.callback(),
+                () -> synced(command.request()),
+                refusal -> new SyncGroupResponseData().setErrorCode(refusal.code()));
     }
 
     @Override

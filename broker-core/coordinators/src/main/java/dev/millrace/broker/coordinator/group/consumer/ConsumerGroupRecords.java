@@ -109,18 +109,21 @@ public final class ConsumerGroupRecords implements GroupRecords {
         RecordWriter field = new RecordWriter()
                 .unsignedVarint(1) // not null
                 .int32(classic.sessionTimeoutMs())
-                .compactArray(classic.protocols(), (writer, protocol) -> writer.compactString(protocol.name())
-                        .compactBytes(protocol.metadata())
-                        .noTagged())
+                .compactArray(
+                        classic.protocols(),
+                        (writer, protocol) -> writer.compactString(protocol.name())
+                                .compactBytes(protocol.metadata())
+                                .noTagged())
                 .noTagged();
         return value.tagged(0, field);
     }
 
     private static RecordWriter target(SortedSet<PartitionId> target) {
-        return value().compactArray(PartitionId.byTopic(target).values(), (writer, partitions) -> writer.uuid(
-                                partitions.get(0).topicId())
-                        .compactArray(partitions, (inner, partition) -> inner.int32(partition.partition()))
-                        .noTagged())
+        return value().compactArray(
+                        PartitionId.byTopic(target).values(),
+                        (writer, partitions) -> writer.uuid(partitions.get(0).topicId())
+                                .compactArray(partitions, (inner, partition) -> inner.int32(partition.partition()))
+                                .noTagged())
                 .noTagged();
     }
 

@@ -56,11 +56,16 @@ record FetchOffsetsRules(Groups groups) {
 
     private List<OffsetFetchResponseTopics> all(String groupId, boolean requireStable) {
         Map<String, OffsetFetchResponseTopics> topics = new LinkedHashMap<>();
-        groups.offsets().forEach(groupId, (partition, offset) -> topics.computeIfAbsent(
-                        partition.topic(),
-                        name -> new OffsetFetchResponseTopics().setName(name).setTopicId(Uuid.ZERO_UUID))
-                .partitions()
-                .add(answer(groupId, partition, offset, requireStable)));
+        groups.offsets()
+                .forEach(
+                        groupId,
+                        (partition, offset) -> topics.computeIfAbsent(
+                                        partition.topic(),
+                                        name -> new OffsetFetchResponseTopics()
+                                                .setName(name)
+                                                .setTopicId(Uuid.ZERO_UUID))
+                                .partitions()
+                                .add(answer(groupId, partition, offset, requireStable)));
         return List.copyOf(topics.values());
     }
 

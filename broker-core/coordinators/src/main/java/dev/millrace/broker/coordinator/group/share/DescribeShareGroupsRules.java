@@ -29,9 +29,10 @@ record DescribeShareGroupsRules(Groups groups) {
                     .setErrorMessage(ShareGroupDecision.notFound(groupId, groups.get(groupId))
                             .getMessage());
         }
-        group.members().forEach((id, member) -> described
-                .members()
-                .add(describe(member, group.assignment(id)).setMemberId(id)));
+        group.members()
+                .forEach((id, member) -> described
+                        .members()
+                        .add(describe(member, group.assignment(id)).setMemberId(id)));
         return described
                 .setGroupState(group.state())
                 .setGroupEpoch(group.epoch().number())

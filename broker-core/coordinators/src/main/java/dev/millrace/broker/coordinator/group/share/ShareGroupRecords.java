@@ -35,12 +35,18 @@ public final class ShareGroupRecords implements GroupRecords {
         if (!(event instanceof ShareGroupEvent)) {
             return null;
         } else if (event instanceof EpochChanged changed) {
-            return record(key(GROUP_METADATA, changed), changed.value(), (out, epoch) -> out.int32(epoch.number())
-                    .int64(epoch.metadataHash())
-                    .noTagged());
+            return record(
+                    key(GROUP_METADATA, changed),
+                    changed.value(),
+                    (out, epoch) -> out.int32(epoch.number())
+                            .int64(epoch.metadataHash())
+                            .noTagged());
         } else if (event instanceof TargetEpochChanged changed) {
-            return record(key(TARGET_METADATA, changed), changed.value(), (out, epoch) -> out.int32(epoch.number())
-                    .tagged(0, new RecordWriter().int64(epoch.computedAtMs())));
+            return record(
+                    key(TARGET_METADATA, changed),
+                    changed.value(),
+                    (out, epoch) ->
+                            out.int32(epoch.number()).tagged(0, new RecordWriter().int64(epoch.computedAtMs())));
         } else if (event instanceof MemberChanged changed) {
             return record(
                     key(MEMBER_METADATA, changed).string(changed.memberId()),
@@ -94,15 +100,17 @@ public final class ShareGroupRecords implements GroupRecords {
                 .compactString(Objects.requireNonNull(partitions.names().get(id)));
         writePartitions(out, partitions.initializing(), named);
         writePartitions(out, partitions.initialized(), named);
-        return out.compactArray(partitions.deleting(), (writer, id) -> named.apply(writer, id)
-                        .noTagged())
+        return out.compactArray(
+                        partitions.deleting(),
+                        (writer, id) -> named.apply(writer, id).noTagged())
                 .noTagged();
     }
 
     private static RecordWriter writePartitions(
             RecordWriter out, Set<PartitionId> partitions, BiFunction<RecordWriter, Uuid, RecordWriter> topic) {
         return out.compactArray(
-                PartitionId.byTopic(partitions).entrySet(), (writer, entry) -> topic.apply(writer, entry.getKey())
+                PartitionId.byTopic(partitions).entrySet(),
+                (writer, entry) -> topic.apply(writer, entry.getKey())
                         .compactArray(entry.getValue(), (inner, partition) -> inner.int32(partition.partition()))
                         .noTagged());
     }

@@ -153,9 +153,11 @@ record ShareHeartbeatRules(Groups groups, ShareGroupConfig config) {
     private void computeTarget(ShareGroupDecision draft, long nowMs) {
         ShareGroup group = draft.group();
         Map<String, List<String>> subscribers = new TreeMap<>();
-        group.members().forEach((memberId, member) -> member.topics().forEach(topic -> subscribers
-                .computeIfAbsent(topic, name -> new ArrayList<>())
-                .add(memberId)));
+        group.members()
+                .forEach((memberId, member) -> member.topics()
+                        .forEach(topic -> subscribers
+                                .computeIfAbsent(topic, name -> new ArrayList<>())
+                                .add(memberId)));
         Map<List<String>, List<PartitionId>> partitions = new LinkedHashMap<>();
         subscribers.forEach((topic, members) -> assignable(group, Set.of(topic))
                 .forEach(partitions.computeIfAbsent(members, ids -> new ArrayList<>())::add));
@@ -205,12 +207,14 @@ record ShareHeartbeatRules(Groups groups, ShareGroupConfig config) {
 
     private static ShareGroupHeartbeatResponseData.Assignment encode(Set<PartitionId> assigned) {
         var assignment = new ShareGroupHeartbeatResponseData.Assignment();
-        PartitionId.byTopic(assigned).forEach((topicId, partitions) -> assignment
-                .topicPartitions()
-                .add(new ShareGroupHeartbeatResponseData.TopicPartitions()
-                        .setTopicId(topicId)
-                        .setPartitions(
-                                partitions.stream().map(PartitionId::partition).toList())));
+        PartitionId.byTopic(assigned)
+                .forEach((topicId, partitions) -> assignment
+                        .topicPartitions()
+                        .add(new ShareGroupHeartbeatResponseData.TopicPartitions()
+                                .setTopicId(topicId)
+                                .setPartitions(partitions.stream()
+                                        .map(PartitionId::partition)
+                                        .toList())));
         return assignment;
     }
 }

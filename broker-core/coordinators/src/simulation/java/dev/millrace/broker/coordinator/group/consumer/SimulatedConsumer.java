@@ -118,8 +118,10 @@ final class SimulatedConsumer extends SimulatedClient {
                 epoch = answer.memberEpoch();
                 if (answer.assignment() != null) {
                     told = new TreeSet<>();
-                    answer.assignment().topicPartitions().forEach(topic -> topic.partitions()
-                            .forEach(partition -> told.add(topic.topicId() + ":" + partition)));
+                    answer.assignment()
+                            .topicPartitions()
+                            .forEach(topic -> topic.partitions()
+                                    .forEach(partition -> told.add(topic.topicId() + ":" + partition)));
                     // New partitions only arrive once the others are revoked.
                     owned.retainAll(told);
                 }

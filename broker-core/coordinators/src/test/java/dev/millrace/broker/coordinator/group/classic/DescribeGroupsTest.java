@@ -47,8 +47,10 @@ final class DescribeGroupsTest {
 
         assertThat(group.groupState()).isEqualTo("PreparingRebalance");
         assertThat(group.protocolData()).isEmpty();
-        assertThat(group.members()).hasSize(2).first().satisfies(member -> assertThat(member.memberMetadata())
-                .isEmpty());
+        assertThat(group.members())
+                .hasSize(2)
+                .first()
+                .satisfies(member -> assertThat(member.memberMetadata()).isEmpty());
     }
 
     @Test

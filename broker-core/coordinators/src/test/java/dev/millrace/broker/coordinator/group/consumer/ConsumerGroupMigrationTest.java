@@ -381,8 +381,9 @@ final class ConsumerGroupMigrationTest {
         void stays_a_consumer_group_when_the_classic_members_leave_first() {
             mixed();
 
-            assertThat(host.leave(memberId).members()).singleElement().satisfies(left -> assertThat(left.errorCode())
-                    .isZero());
+            assertThat(host.leave(memberId).members())
+                    .singleElement()
+                    .satisfies(left -> assertThat(left.errorCode()).isZero());
 
             assertThat(consumerGroup().size()).isOne();
             assertThat(host.leave("nobody").members().get(0).errorCode()).isEqualTo(Errors.UNKNOWN_MEMBER_ID.code());

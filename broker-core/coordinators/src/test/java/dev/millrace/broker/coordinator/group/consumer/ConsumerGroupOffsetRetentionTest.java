@@ -127,8 +127,9 @@ final class ConsumerGroupOffsetRetentionTest {
             }
         });
 
-        assertThat(kept).hasSizeGreaterThan(5).allSatisfy((key, value) -> assertThat(value)
-                .as("a value under %s", key)
-                .isFalse());
+        assertThat(kept)
+                .hasSizeGreaterThan(5)
+                .allSatisfy((key, value) ->
+                        assertThat(value).as("a value under %s", key).isFalse());
     }
 }

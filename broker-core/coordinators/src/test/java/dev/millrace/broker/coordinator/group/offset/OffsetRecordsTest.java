@@ -103,9 +103,10 @@ final class OffsetRecordsTest {
         @Test
         void reads_the_topic_id() {
             assertThat(decode(OFFSET_KEY, OFFSET_V4_WITH_TOPIC_ID))
-                    .isInstanceOfSatisfying(OffsetCommitted.class, committed -> assertThat(
-                                    committed.offset().topicId())
-                            .isEqualTo(new Uuid(1, 2)));
+                    .isInstanceOfSatisfying(
+                            OffsetCommitted.class,
+                            committed ->
+                                    assertThat(committed.offset().topicId()).isEqualTo(new Uuid(1, 2)));
         }
 
         @Test

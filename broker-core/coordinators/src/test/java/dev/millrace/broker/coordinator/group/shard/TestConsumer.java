@@ -120,8 +120,10 @@ public final class TestConsumer {
         epoch = answer.memberEpoch();
         if (answer.assignment() != null) {
             TreeSet<String> assigned = new TreeSet<>();
-            answer.assignment().topicPartitions().forEach(topic -> topic.partitions()
-                    .forEach(partition -> assigned.add(name(topic.topicId()) + "-" + partition)));
+            answer.assignment()
+                    .topicPartitions()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(partition -> assigned.add(name(topic.topicId()) + "-" + partition)));
             if (stubborn) {
                 assigned.addAll(owned);
             }

@@ -85,9 +85,10 @@ class RowReaderFormatTest {
         void decodes_other_charsets() throws IOException {
             CsvDialect latin = new CsvDialect(';', '\'', CsvDialect.NONE, ISO_8859_1, CsvDialect.NullIndicator.NEITHER);
             Chunks chunks = new Chunks("é;'ü;ß'\n".getBytes(ISO_8859_1), 1);
-            assertThat(Chunks.rest(reader(chunks, latin))).singleElement().satisfies(row -> assertThat(
-                            ((CsvRow.Parsed) row).columns())
-                    .containsExactly("é", "ü;ß"));
+            assertThat(Chunks.rest(reader(chunks, latin)))
+                    .singleElement()
+                    .satisfies(
+                            row -> assertThat(((CsvRow.Parsed) row).columns()).containsExactly("é", "ü;ß"));
         }
 
         @Test

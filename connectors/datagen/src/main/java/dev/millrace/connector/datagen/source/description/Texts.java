@@ -85,9 +85,11 @@ final class Texts {
     static Generator uuid(YamlValue options, UniformRandomProvider random) {
         options.allowOnly(List.of());
         // The masks set version 4 and the variant of RFC 9562.
-        return new Generator(SchemaBuilder.string(), UUID_LENGTH, () -> new UUID(
-                        (random.nextLong() & ~0xF000L) | 0x4000L, (random.nextLong() >>> 2) | Long.MIN_VALUE)
-                .toString());
+        return new Generator(
+                SchemaBuilder.string(),
+                UUID_LENGTH,
+                () -> new UUID((random.nextLong() & ~0xF000L) | 0x4000L, (random.nextLong() >>> 2) | Long.MIN_VALUE)
+                        .toString());
     }
 
     static Generator letters(YamlValue options, UniformRandomProvider random) {

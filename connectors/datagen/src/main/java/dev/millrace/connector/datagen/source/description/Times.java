@@ -50,14 +50,13 @@ final class Times {
         if (!duration.matches()) {
             throw value.error("'" + value.text() + "' is not a duration: write it like 250ms, 5s, 2m, 1h or 7d");
         }
-        TimeUnit unit =
-                switch (duration.group(2)) {
-                    case "ms" -> TimeUnit.MILLISECONDS;
-                    case "s" -> TimeUnit.SECONDS;
-                    case "m" -> TimeUnit.MINUTES;
-                    case "h" -> TimeUnit.HOURS;
-                    default -> TimeUnit.DAYS;
-                };
+        TimeUnit unit = switch (duration.group(2)) {
+            case "ms" -> TimeUnit.MILLISECONDS;
+            case "s" -> TimeUnit.SECONDS;
+            case "m" -> TimeUnit.MINUTES;
+            case "h" -> TimeUnit.HOURS;
+            default -> TimeUnit.DAYS;
+        };
         return unit.toMillis(Long.parseLong(duration.group(1)));
     }
 }

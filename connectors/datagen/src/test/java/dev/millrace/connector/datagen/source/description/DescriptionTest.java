@@ -81,8 +81,9 @@ class DescriptionTest {
 
     @Test
     void random_texts_have_their_form() {
-        assertThat(values("{letters: {length: 9}}", 99)).doesNotHaveDuplicates().allMatch(text -> ((String) text)
-                .matches("[a-z]{9}"));
+        assertThat(values("{letters: {length: 9}}", 99))
+                .doesNotHaveDuplicates()
+                .allMatch(text -> ((String) text).matches("[a-z]{9}"));
         assertThat(values("{uuid: {}}", 99))
                 .doesNotHaveDuplicates()
                 .map(text -> UUID.fromString((String) text))

@@ -66,8 +66,10 @@ record ScalarReader(String path, String type, Schema schema, Conversion conversi
 
     static ScalarReader binary(String path) {
         return new ScalarReader(
-                path, "Base64", Schema.OPTIONAL_BYTES_SCHEMA, (value, findings) -> TextNode.valueOf(plainText(value))
-                        .binaryValue());
+                path,
+                "Base64",
+                Schema.OPTIONAL_BYTES_SCHEMA,
+                (value, findings) -> TextNode.valueOf(plainText(value)).binaryValue());
     }
 
     static ScalarReader date(String path, DateFormat format) {

@@ -84,14 +84,13 @@ final class CopyFormats {
     private static void text(byte[] text, CopyStream out) throws SQLException {
         int start = 0;
         for (int i = 0; i < text.length; i++) {
-            char letter =
-                    switch (text[i]) {
-                        case '\\' -> '\\';
-                        case '\n' -> 'n';
-                        case '\r' -> 'r';
-                        case '\t' -> 't';
-                        default -> 0;
-                    };
+            char letter = switch (text[i]) {
+                case '\\' -> '\\';
+                case '\n' -> 'n';
+                case '\r' -> 'r';
+                case '\t' -> 't';
+                default -> 0;
+            };
             if (letter != 0) {
                 out.write(text, start, i);
                 escape(letter, out);

@@ -190,11 +190,12 @@ final class PublishedTable {
     /** Returns whether a history gets a deleted row with nulls for these values, rather than no version at all. */
     boolean mayLack(BitSet absent) {
         return table.formerRows() != null
-                && absent.stream().allMatch(place -> rows.declaredSchema()
-                        .fields()
-                        .get(place)
-                        .schema()
-                        .isOptional());
+                && absent.stream()
+                        .allMatch(place -> rows.declaredSchema()
+                                .fields()
+                                .get(place)
+                                .schema()
+                                .isOptional());
     }
 
     /**

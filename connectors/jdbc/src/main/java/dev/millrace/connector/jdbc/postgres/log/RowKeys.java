@@ -54,8 +54,10 @@ final class RowKeys {
         }
         deferrableKeys.clear();
         Map<Integer, List<String>> found = new HashMap<>();
-        sql.forEach(QUERY, row -> found.computeIfAbsent((int) row.getLong(1), oid -> new ArrayList<>())
-                .add(row.getString(2)));
+        sql.forEach(
+                QUERY,
+                row -> found.computeIfAbsent((int) row.getLong(1), oid -> new ArrayList<>())
+                        .add(row.getString(2)));
         for (var each : tables.entrySet()) {
             int oid = each.getKey();
             List<String> index = found.getOrDefault(oid, new ArrayList<>());

@@ -168,9 +168,11 @@ public final class Alterations {
                     false);
             LOG.info("adds table={} column={}", table.name(), Printable.line(real.name()));
             String sql = dialect.engine().addColumn(table.name(), real, rules.zone());
-            Runnable plain = () -> database.define(sql, () -> tables.read(shape.table())
-                    .filter(changed -> changed.column(real.name()) != null)
-                    .isPresent());
+            Runnable plain = () -> database.define(
+                    sql,
+                    () -> tables.read(shape.table())
+                            .filter(changed -> changed.column(real.name()) != null)
+                            .isPresent());
             described.addColumn(tables.provenance(shape.record()), table.name(), real, plain);
         }
         tables.forget(shape.table());

@@ -48,16 +48,15 @@ final class PlainVectors {
         } else if (column.kind() == Kind.WHOLE_NUMBER && type == VectorType.STRING) {
             return parsed(given, rows, VectorType.INT64, 0);
         }
-        boolean isUnchanged =
-                switch (type) {
-                    case BOOLEAN -> column.kind() == Kind.BOOLEAN;
-                    case INT8, INT16, INT32, INT64 -> column.kind() == Kind.WHOLE_NUMBER;
-                    case FLOAT32 -> column.kind() == Kind.FLOAT32;
-                    case FLOAT64 -> column.kind() == Kind.FLOAT64;
-                    case BYTES -> column.kind() == Kind.BYTES;
-                    case STRING -> column.isText() && holdsTexts(column, given, rows);
-                    default -> false;
-                };
+        boolean isUnchanged = switch (type) {
+            case BOOLEAN -> column.kind() == Kind.BOOLEAN;
+            case INT8, INT16, INT32, INT64 -> column.kind() == Kind.WHOLE_NUMBER;
+            case FLOAT32 -> column.kind() == Kind.FLOAT32;
+            case FLOAT64 -> column.kind() == Kind.FLOAT64;
+            case BYTES -> column.kind() == Kind.BYTES;
+            case STRING -> column.isText() && holdsTexts(column, given, rows);
+            default -> false;
+        };
         return isUnchanged ? given : null;
     }
 

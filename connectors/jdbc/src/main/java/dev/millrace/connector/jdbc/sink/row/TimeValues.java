@@ -78,12 +78,11 @@ final class TimeValues {
 
     /** Reads a number without a schema as Connect's JSON has it: days or milliseconds. */
     static Object ofCount(ColumnType column, Object count) throws ValueException {
-        Schema schema =
-                switch (column.kind()) {
-                    case DATE -> Date.SCHEMA;
-                    case TIME, TIME_WITH_ZONE -> Time.SCHEMA;
-                    default -> Timestamp.SCHEMA;
-                };
+        Schema schema = switch (column.kind()) {
+            case DATE -> Date.SCHEMA;
+            case TIME, TIME_WITH_ZONE -> Time.SCHEMA;
+            default -> Timestamp.SCHEMA;
+        };
         return Objects.requireNonNull(ConnectValues.toJava(schema, count));
     }
 
@@ -132,14 +131,13 @@ final class TimeValues {
     }
 
     private Temporal fitted(ColumnType column, Object value) throws ValueException {
-        Temporal time =
-                switch (column.kind()) {
-                    case DATE -> Times.toDate(moved(value), zone);
-                    case TIME -> Times.toTime(value, zone);
-                    case TIME_WITH_ZONE -> Times.toTimeWithZone(value, zone);
-                    case TIMESTAMP -> local(moved(value));
-                    default -> zoned(Times.toInstant(value, zone));
-                };
+        Temporal time = switch (column.kind()) {
+            case DATE -> Times.toDate(moved(value), zone);
+            case TIME -> Times.toTime(value, zone);
+            case TIME_WITH_ZONE -> Times.toTimeWithZone(value, zone);
+            case TIMESTAMP -> local(moved(value));
+            default -> zoned(Times.toInstant(value, zone));
+        };
         if (column.kind() != Kind.DATE) {
             requireFraction(column, Times.fractionDigits(time.get(ChronoField.NANO_OF_SECOND)));
         }

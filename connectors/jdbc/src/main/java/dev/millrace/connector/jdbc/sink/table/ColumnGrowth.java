@@ -93,9 +93,11 @@ public final class ColumnGrowth {
     }
 
     private List<TableNote> makers(TableName table) {
-        return makers.computeIfAbsent(table, absent -> notes.all()
-                .filter(note -> note.name().equals(table) && notes.isStillMade(note))
-                .toList());
+        return makers.computeIfAbsent(
+                table,
+                absent -> notes.all()
+                        .filter(note -> note.name().equals(table) && notes.isStillMade(note))
+                        .toList());
     }
 
     @Nullable

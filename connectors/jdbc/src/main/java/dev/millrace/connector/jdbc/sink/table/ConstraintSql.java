@@ -35,13 +35,11 @@ record ConstraintSql(Engine engine, boolean own) {
     /** Returns the names that a constraint may have, the better one first. MySQL names an index like its column, which elsewhere could be a table's name. */
     List<String> names(Constraint constraint, String table) {
         String name = constraint.name();
-        String suffix =
-                switch (constraint.kind()) {
-                    case FOREIGN_KEY -> "fkey";
-                    case CHECK ->
-                        "check_" + Integer.toHexString(constraint.sql().hashCode());
-                    default -> constraint.kind().refusesRows() ? "key" : "idx";
-                };
+        String suffix = switch (constraint.kind()) {
+            case FOREIGN_KEY -> "fkey";
+            case CHECK -> "check_" + Integer.toHexString(constraint.sql().hashCode());
+            default -> constraint.kind().refusesRows() ? "key" : "idx";
+        };
         String end = name.isEmpty()
                 ? Stream.concat(constraint.columns().stream(), Stream.of(suffix))
                         .collect(Collectors.joining("_"))
@@ -103,14 +101,13 @@ record ConstraintSql(Engine engine, boolean own) {
     /** Returns the constraint's own SQL; null if it has none that may run here. */
     @Nullable
     String ownSql(Constraint constraint) {
-        String start =
-                switch (constraint.kind()) {
-                    case PRIMARY_KEY -> "PRIMARY KEY \\((?!.*DEFERRABLE)";
-                    case UNIQUE_KEY -> "UNIQUE ";
-                    case CHECK -> "CHECK |EXCLUDE ";
-                    case FOREIGN_KEY -> "ON |MATCH |DEFERRABLE|NOT ";
-                    default -> "USING |\\(";
-                };
+        String start = switch (constraint.kind()) {
+            case PRIMARY_KEY -> "PRIMARY KEY \\((?!.*DEFERRABLE)";
+            case UNIQUE_KEY -> "UNIQUE ";
+            case CHECK -> "CHECK |EXCLUDE ";
+            case FOREIGN_KEY -> "ON |MATCH |DEFERRABLE|NOT ";
+            default -> "USING |\\(";
+        };
         String sql = constraint.sql();
         return own && sql.matches("(?s)(" + start + ").*") && engine.fragments().isHarmless(sql) ? sql : null;
     }

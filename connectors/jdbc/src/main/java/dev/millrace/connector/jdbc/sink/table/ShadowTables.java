@@ -169,9 +169,11 @@ public final class ShadowTables {
             refills.add(refill);
         });
         if (!refills.isEmpty() && statements.engine().dialect().altersInTransactions()) {
-            explained(refills, work -> transaction
-                    .start(handle -> database.runLong(handle, work), false)
-                    .await());
+            explained(
+                    refills,
+                    work -> transaction
+                            .start(handle -> database.runLong(handle, work), false)
+                            .await());
         }
     }
 

@@ -38,9 +38,11 @@ final class Attempt {
         Set<Link> links = new LinkedHashSet<>();
         rows.forEach(row -> links.addAll(foreignKeys.links(row.row())));
         Set<Link> unmet = foreignKeys.unmet(links);
-        writeHalving(WriteOrder.of(rows, row -> foreignKeys.links(row.row()).stream()
-                .filter(unmet::contains)
-                .toList()));
+        writeHalving(WriteOrder.of(
+                rows,
+                row -> foreignKeys.links(row.row()).stream()
+                        .filter(unmet::contains)
+                        .toList()));
         dropSuperseded();
         deleteTogether();
     }

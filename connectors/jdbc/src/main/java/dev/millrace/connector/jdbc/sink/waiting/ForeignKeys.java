@@ -44,9 +44,12 @@ public final class ForeignKeys {
                 ? database.unlessRefused(database.catalog()::foreignKeys).orElse(List.of())
                 : all;
         all = keys;
-        return byTable.computeIfAbsent(table, wanted -> keys.stream()
-                .filter(key -> key.child().equals(wanted) || key.parent().equals(wanted))
-                .toList());
+        return byTable.computeIfAbsent(
+                table,
+                wanted -> keys.stream()
+                        .filter(key ->
+                                key.child().equals(wanted) || key.parent().equals(wanted))
+                        .toList());
     }
 
     List<Link> links(SinkRow row) {

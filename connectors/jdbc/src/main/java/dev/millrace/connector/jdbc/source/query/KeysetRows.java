@@ -73,8 +73,10 @@ public final class KeysetRows implements SortedRows {
 
     private Page page(Connection connection, Selection selection, Range range, int limit) throws SQLException {
         return session.execute(
-                connection, queries.page(selection, range, limit), selection.fetchRows(), result -> new PageReader(
-                                result, selection, queries, reader, fillsBatches)
+                connection,
+                queries.page(selection, range, limit),
+                selection.fetchRows(),
+                result -> new PageReader(result, selection, queries, reader, fillsBatches)
                         .read(heap.pageBytes(), (key, bytes) -> false));
     }
 

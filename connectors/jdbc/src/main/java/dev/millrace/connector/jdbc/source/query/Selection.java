@@ -47,12 +47,11 @@ record Selection(
     record Column(ResultColumn described, String sql, ColumnSize size) {}
 
     static Selection of(String list, List<Column> columns, Transfer transfer, long fetchBytes) {
-        long widthBytes =
-                switch (transfer) {
-                    case IN_PROCESS, STREAM -> fetchBytes;
-                    case BATCHES -> BATCHED_ROW_BYTES;
-                    case PADDED_BATCHES -> PADDING_BYTES;
-                };
+        long widthBytes = switch (transfer) {
+            case IN_PROCESS, STREAM -> fetchBytes;
+            case BATCHES -> BATCHED_ROW_BYTES;
+            case PADDED_BATCHES -> PADDING_BYTES;
+        };
         List<Column> measured = new ArrayList<>(columns);
         measured.removeIf(column -> column.size().bytesMax() <= ColumnSize.SHORT_BYTES);
         measured.sort(Comparator.comparingLong(column -> column.size().bytesMax()));

@@ -35,12 +35,11 @@ public enum NumericMapping {
         if (this != NONE && this != EXACT && column.scale() == 0 && digits <= INT64_DIGITS) {
             return wholeNumber(digits);
         }
-        boolean isDouble =
-                switch (this) {
-                    case NONE, EXACT, PRECISION_ONLY -> false;
-                    case BEST_FIT, BEST_FIT_OR_STRING -> digits <= NumberTraits.FLOAT64_DIGITS;
-                    case BEST_FIT_EAGER_DOUBLE -> column.scale() > 0;
-                };
+        boolean isDouble = switch (this) {
+            case NONE, EXACT, PRECISION_ONLY -> false;
+            case BEST_FIT, BEST_FIT_OR_STRING -> digits <= NumberTraits.FLOAT64_DIGITS;
+            case BEST_FIT_EAGER_DOUBLE -> column.scale() > 0;
+        };
         if (isDouble) {
             return of(SchemaBuilder.float64(), NumericMapping::toDouble);
         }

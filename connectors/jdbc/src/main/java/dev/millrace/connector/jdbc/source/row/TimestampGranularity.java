@@ -81,8 +81,10 @@ public enum TimestampGranularity {
     }
 
     private static FieldType digits(int scale) {
-        return cutting(SchemaBuilder.string(), scale, instant -> since1970(instant, scale)
-                .toString());
+        return cutting(
+                SchemaBuilder.string(),
+                scale,
+                instant -> since1970(instant, scale).toString());
     }
 
     private static FieldType iso(int scale) {

@@ -94,11 +94,13 @@ public record TypeMapping(
     /** This is a number like Connect's date, so a schema registry takes both in one topic. */
     private FieldType infiniteDates() {
         FieldType days = FieldType.exact(LogicalType.DATE);
-        return new FieldType(days.schema(), value -> days.conversion()
-                .apply(
-                        value == SpecialDate.INFINITY
-                                ? Times.INFINITY
-                                : value == SpecialDate.NEGATIVE_INFINITY ? Times.NEGATIVE_INFINITY : value));
+        return new FieldType(
+                days.schema(),
+                value -> days.conversion()
+                        .apply(
+                                value == SpecialDate.INFINITY
+                                        ? Times.INFINITY
+                                        : value == SpecialDate.NEGATIVE_INFINITY ? Times.NEGATIVE_INFINITY : value));
     }
 
     private Object date(Object value) {

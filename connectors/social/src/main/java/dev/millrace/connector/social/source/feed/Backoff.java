@@ -37,12 +37,11 @@ public final class Backoff {
     }
 
     private long advance(DisconnectException.Kind kind) {
-        long delayMs =
-                switch (kind) {
-                    case NETWORK -> networkMs;
-                    case SERVER -> serverMs;
-                    case RATE_LIMIT -> rateLimitMs;
-                };
+        long delayMs = switch (kind) {
+            case NETWORK -> networkMs;
+            case SERVER -> serverMs;
+            case RATE_LIMIT -> rateLimitMs;
+        };
         switch (kind) {
             case NETWORK -> networkMs = Math.min(delayMs + NETWORK_STEP_MS, NETWORK_MS_MAX);
             case SERVER -> serverMs = Math.min(delayMs * 2, SERVER_MS_MAX);

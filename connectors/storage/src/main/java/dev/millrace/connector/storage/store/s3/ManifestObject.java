@@ -105,8 +105,11 @@ final class ManifestObject {
     private Optional<String> putWithWrongEtag(byte[] contents) throws IOException {
         try {
             // MinIO drops the connection after its refusal, without saying so.
-            String written = S3Objects.put(object, contents, request -> request.ifMatch(WRONG_ETAG)
-                    .overrideConfiguration(http -> http.putHeader("Connection", "close")));
+            String written = S3Objects.put(
+                    object,
+                    contents,
+                    request -> request.ifMatch(WRONG_ETAG)
+                            .overrideConfiguration(http -> http.putHeader("Connection", "close")));
             Code.INVALID_SETTING.warn(
                     "The store of s3://{} ignores If-Match, so a task that has lost its partition can write records a second"
                             + " time; use another store, or accept this with {enable.conditional.writes=false}",

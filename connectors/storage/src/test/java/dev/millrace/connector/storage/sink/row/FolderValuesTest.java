@@ -41,8 +41,9 @@ class FolderValuesTest {
         static String write(String value) {
             return value == null || value.isEmpty()
                     ? NULL
-                    : ESCAPED.matcher(value).replaceAll(sign -> "%%%02X"
-                            .formatted((int) sign.group().charAt(0)));
+                    : ESCAPED.matcher(value)
+                            .replaceAll(sign ->
+                                    "%%%02X".formatted((int) sign.group().charAt(0)));
         }
 
         /** The marker counts before it is unescaped. Each escape is one character, and no byte of UTF-8. */
