@@ -12,8 +12,6 @@ UNUSED_DAYS_MAX=30
 # Writes the archive of one kind, and the output of its training, to a folder in $SCRATCH.
 train() {
   local folder=$SCRATCH/$1 arguments=()
-  local make=-XX:ArchiveClassesAtExit=$folder/archive
-  if [ "$MAJOR" -ge 25 ]; then make=-XX:AOTCacheOutput=$folder/archive; fi
   case $1 in
     broker) arguments=(--roles "broker,controller") ;;
     run) arguments=(--pipeline) ;;
@@ -24,7 +22,7 @@ train() {
   OPTIONS+=(-XX:TieredStopAtLevel=2)
   # Java 25 may crash while it writes the archive if classes have been unloaded before.
   OPTIONS+=(-Xnoclassgc)
-  exec "$JAVA" "${OPTIONS[@]}" "-XX:ErrorFile=$folder/crash" -XX:-CreateCoredumpOnCrash "$make" \
+  exec "$JAVA" "${OPTIONS[@]}" "-XX:ErrorFile=$folder/crash" -XX:-CreateCoredumpOnCrash "-XX:AOTCacheOutput=$folder/archive" \
     dev.millrace.server.Main warm-up ${arguments[@]+"${arguments[@]}"} "$folder/data" >"$folder/output" 2>&1
 }
 
@@ -60,7 +58,7 @@ make_archives() {
     if wait "${STEPS[step++]}" 2>/dev/null && [ -s "$SCRATCH/$kind/archive" ]; then
       # It gets its name in one step: no other command sees a part of it.
       touch -m -r "$SCRATCH/jars" "$SCRATCH/$kind/archive"
-      mv -f "$SCRATCH/$kind/archive" "$ARCHIVES-$kind.$SUFFIX"
+      mv -f "$SCRATCH/$kind/archive" "$ARCHIVES-$kind.aot"
       rm -f "$ARCHIVES-$kind.failed"
     elif mv -f "$SCRATCH/$kind/output" "$ARCHIVES-$kind.failed" 2>/dev/null; then
       failed=$ARCHIVES-$kind.failed
@@ -87,7 +85,7 @@ take_turn() {
 }
 
 is_due() {
-  ! is_current "$ARCHIVES-$1.$SUFFIX" && [ -z "$(find "$ARCHIVES-$1.failed" -mmin "-$RETRY_MINUTES" 2>/dev/null)" ]
+  ! is_current "$ARCHIVES-$1.aot" && [ -z "$(find "$ARCHIVES-$1.failed" -mmin "-$RETRY_MINUTES" 2>/dev/null)" ]
 }
 
 # Makes all missing archives, also after a failure, and returns when they are there.
@@ -101,7 +99,7 @@ make_all() {
       until take_turn || [ $SECONDS -gt $TRAINING_SECONDS_MAX ]; do sleep 0.2; done
     fi
     for kind in server run broker; do
-      is_current "$ARCHIVES-$kind.$SUFFIX" || missing+=("$kind")
+      is_current "$ARCHIVES-$kind.aot" || missing+=("$kind")
     done
     [ ${#missing[@]} -eq 0 ] || make_archives "${missing[@]}"
   } 9>>"$CACHE/lock"

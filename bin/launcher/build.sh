@@ -59,7 +59,7 @@ run_build() {
 
 # Commands that start at the same time build once, where the system has flock.
 build() {
-  command -v mvn >/dev/null || die "Maven is needed for the first build: install it (Debian: apt-get install maven)"
+  command -v mvn >/dev/null || die "Maven 3.10 or later is needed for the first build: install it"
   mkdir -p "${BUILT%/*}"
   {
     if command -v flock >/dev/null && ! flock -n 9; then

@@ -1,5 +1,4 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Maven 3.8 can't read annotations in the class files of Java 17. -->
 <component-set>
   <components>
     <component>

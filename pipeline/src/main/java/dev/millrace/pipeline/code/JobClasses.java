@@ -80,7 +80,7 @@ final class JobClasses {
         } catch (UnsupportedClassVersionError e) {
             throw new PipelineException(
                     name + " is compiled for a later Java than "
-                            + Runtime.version().feature() + ": compile it with --release 17",
+                            + Runtime.version().feature() + ": compile it with --release 25",
                     e);
         } catch (LinkageError e) {
             throw new PipelineException(name + " can't be loaded (" + e + "): add what it needs to classpath:", e);

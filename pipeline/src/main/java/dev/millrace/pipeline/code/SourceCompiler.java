@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 final class SourceCompiler {
 
     private static final List<String> OPTIONS =
-            List.of("--release", "17", "-parameters", "-g", "-proc:none", "-Xprefer:source", "-nowarn");
+            List.of("--release", "25", "-parameters", "-g", "-proc:none", "-Xprefer:source", "-nowarn");
 
     private static final int ERRORS_MAX = 5;
 

@@ -40,26 +40,23 @@ final class GuardedQuery {
 
     /** Windows of time and recursions stay as they are. */
     private Node guard(Node node) {
-        if (node instanceof Node.Filter filter) {
-            return new Node.Filter(rowsFor(List.of(filter.condition()), filter.input()), filter.condition());
-        } else if (node instanceof Node.Project project) {
-            return new Node.Project(rowsFor(project.values(), project.input()), project.values(), project.names());
-        } else if (node instanceof Node.Unnest unnest) {
-            return new Node.Unnest(rowsFor(List.of(unnest.array()), unnest.input()), unnest.array(), unnest.outer());
-        } else if (node instanceof Node.Union union) {
-            return new Node.Union(union.inputs().stream().map(this::guard).toList());
-        } else if (node instanceof Join join) {
-            return guardJoin(join);
-        } else if (node instanceof Aggregate aggregate) {
-            return new Aggregate(guard(aggregate.input()), aggregate.groups(), aggregate.calls());
-        } else if (node instanceof Rank r) {
-            return new Rank(guard(r.input()), r.groups(), r.order(), r.kind(), r.first(), r.last(), r.column());
-        } else if (node instanceof Over over) {
-            return new Over(guard(over.input()), over.groups(), over.order(), over.calls());
-        } else if (node instanceof Timed timed) {
-            return new Timed(guard(timed.input()), timed.value(), timed.compares(), timed.name());
-        }
-        return node;
+        return switch (node) {
+            case Node.Filter(Node input, Expression condition) ->
+                new Node.Filter(rowsFor(List.of(condition), input), condition);
+            case Node.Project(Node input, var values, var names) ->
+                new Node.Project(rowsFor(values, input), values, names);
+            case Node.Unnest(Node input, Expression array, boolean outer) ->
+                new Node.Unnest(rowsFor(List.of(array), input), array, outer);
+            case Node.Union(var inputs) ->
+                new Node.Union(inputs.stream().map(this::guard).toList());
+            case Join join -> guardJoin(join);
+            case Aggregate(Node input, var groups, var calls) -> new Aggregate(guard(input), groups, calls);
+            case Rank r -> new Rank(guard(r.input()), r.groups(), r.order(), r.kind(), r.first(), r.last(), r.column());
+            case Over(Node input, var groups, var order, var calls) -> new Over(guard(input), groups, order, calls);
+            case Timed(Node input, Expression value, boolean compares, String name) ->
+                new Timed(guard(input), value, compares, name);
+            default -> node;
+        };
     }
 
     private Node guardJoin(Join join) {

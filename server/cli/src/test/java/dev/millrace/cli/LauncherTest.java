@@ -31,7 +31,7 @@ class LauncherTest {
         script(
                 "jdk/bin/java",
                 "exec '" + System.getProperty("java.home") + "/bin/java' -XshowSettings:properties -version");
-        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         for (String file : List.of("millrace", "launcher/archives.sh", "launcher/build.sh", "launcher/steps.sh")) {
             script("bin/" + file, Files.readString(Path.of("../../bin", file)));
         }
@@ -87,7 +87,7 @@ class LauncherTest {
     void refuses_the_package_of_another_platform() throws IOException, InterruptedException {
         Files.writeString(home.resolve("PLATFORM"), "macos-aarch64\n");
         Files.writeString(
-                home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\nOS_ARCH=\"aarch64\"\nOS_NAME=\"Linux\"\n");
+                home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\nOS_ARCH=\"aarch64\"\nOS_NAME=\"Linux\"\n");
 
         assertThat(finish(start(Map.of()), 1)).contains("this package is for macos-aarch64", "is for linux-aarch64");
     }
@@ -238,11 +238,11 @@ class LauncherTest {
                     cd '%s'
                     for option; do
                       case $option in
-                        -XX:ArchiveClassesAtExit=*)
+                        -XX:AOTCacheOutput=*)
                           echo training >>trainings
                           echo "trained by ${*: -3:2}" >"${option#*=}"
                           %s ;;
-                        -XX:SharedArchiveFile=*) cat "${option#*=}" ;;
+                        -XX:AOTCache=*) cat "${option#*=}" ;;
                       esac
                     done
                     """.formatted(home, inTraining));

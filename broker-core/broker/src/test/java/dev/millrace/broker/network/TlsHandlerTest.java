@@ -86,7 +86,7 @@ class TlsHandlerTest implements TlsHandler.Owner {
         tasks.remove().run();
         channel.runPendingTasks();
 
-        assertThat(events).containsExactly("No available authentication scheme");
+        assertThat(events).containsExactly("(handshake_failure) No available authentication scheme");
     }
 
     @Test

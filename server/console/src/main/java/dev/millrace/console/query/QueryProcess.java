@@ -40,9 +40,8 @@ final class QueryProcess implements AutoCloseable {
             "-Xlog:disable");
 
     /** The server's archive of classes, and the options that it needs. */
-    private static final Pattern PASSED_OPTIONS = Pattern.compile(
-            "-XX:\\+UseCompactObjectHeaders"
-                    + "|(-XX:SharedArchiveFile|-XX:AOTCache|--add-opens|--enable-native-access|--sun-misc-unsafe-memory-access)=.*");
+    private static final Pattern PASSED_OPTIONS = Pattern.compile("-XX:\\+UseCompactObjectHeaders"
+            + "|(-XX:AOTCache|--add-opens|--enable-native-access|--sun-misc-unsafe-memory-access)=.*");
 
     /** The properties that name the program's folders, or configure TLS, logins and proxies. */
     private static final Pattern PASSED_PROPERTIES =
