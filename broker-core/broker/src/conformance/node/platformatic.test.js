@@ -1,7 +1,6 @@
 // Tests @platformatic/kafka against the broker in BOOTSTRAP (default 127.0.0.1:9092).
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import zlib from 'node:zlib'
 import {
   Admin, Consumer, FetchIsolationLevels, GroupProtocols, MessagesStreamModes, Producer, stringDeserializers, stringSerializers
 } from '@platformatic/kafka'
@@ -59,8 +58,7 @@ test('produces and consumes keys, values and headers', async () => {
 })
 
 for (const compression of ['gzip', 'snappy', 'lz4', 'zstd']) {
-  const missing = compression === 'zstd' && !zlib.zstdCompressSync && 'this Node.js has no zstd'
-  test(`compresses with ${compression}`, { skip: missing }, async () => {
+  test(`compresses with ${compression}`, async () => {
     const topic = await fresh(1)
     const values = Array.from({ length: 500 }, (_, i) => `v${i}`)
     await withProducer({ compression }, producer => producer.send({ messages: values.map(value => ({ topic, value })) }))
