@@ -11,7 +11,6 @@ import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorOffsets.Entry;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.deployment.Deployments;
-import dev.millrace.connect.worker.storage.DueRepairs;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +55,7 @@ public record CallerOffsets(HttpRole role, ConnectWorker worker, Deployments dep
         String result = worker.alterOffsets(
                 connector, wanted.offsets() == null ? wanted : new ConnectorOffsets(checked(wanted.offsets())));
         if (worker.connector(connector).type() == ConnectorType.SINK) {
-            new DueRepairs(worker.writable()).doubtAll(connector, "This sink's offsets were changed");
+            worker.doubtTables(connector, "This sink's offsets were changed");
         }
         return result;
     }

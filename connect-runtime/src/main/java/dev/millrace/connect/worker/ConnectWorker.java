@@ -395,6 +395,15 @@ public final class ConnectWorker implements AutoCloseable {
         return control().resetOffsets(name);
     }
 
+    /**
+     * Stores a doubt about all mirrored tables and views of a sink, so that they are verified.
+     *
+     * @param reason the first half of the message
+     */
+    public void doubtTables(String sink, String reason) {
+        control().doubtTables(sink, reason);
+    }
+
     /** Waits until the tasks of a stopped connector have ended, so that its offsets are final. */
     public void awaitStopped(String name) {
         control().stopped(name);

@@ -11,6 +11,8 @@ import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -62,6 +64,13 @@ record ConnectorControl(ConnectWorker connect) {
                     "offsets contains null: give each entry a partition and an offset");
         }
         return connect.worker().offsetRequests().alter(name, stopped(name).config(), offsets);
+    }
+
+    void doubtTables(String sink, String reason) {
+        Problem doubt = Code.UNVERIFIED.of("{}, so its tables may differ from their source", reason);
+        Futures.get(
+                new DueRepairs(connect.writable()).update(sink, _ -> false, List.of(doubt)),
+                "store the due repairs of " + sink);
     }
 
     String resetOffsets(String name) {

@@ -44,16 +44,6 @@ public record DueRepairs(WorkerStorage storage) {
         });
     }
 
-    /**
-     * Stores a doubt about all mirrored tables and views of a sink, so that they are verified.
-     *
-     * @param reason the first half of the message
-     */
-    public void doubtAll(String sink, String reason) {
-        Problem doubt = Code.UNVERIFIED.of("{}, so its tables may differ from their source", reason);
-        Futures.get(update(sink, ended -> false, List.of(doubt)), "store the due repairs of " + sink);
-    }
-
     public static boolean isAbout(Problem problem, Set<String> topics) {
         return problem.subject() != null && topics.contains(problem.subject().name());
     }

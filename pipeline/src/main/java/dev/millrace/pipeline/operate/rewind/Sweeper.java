@@ -4,7 +4,6 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.Lasting;
@@ -109,7 +108,7 @@ public final class Sweeper implements AutoCloseable {
                 if (running.isFirst()
                         && Part.isSink(plan.config())
                         && !present.equals(transforms.getOrDefault(name, present))) {
-                    new DueRepairs(worker.writable()).doubtAll(name, "This sink's transformations have changed");
+                    worker.doubtTables(name, "This sink's transformations have changed");
                 }
                 transforms.put(name, present);
             } catch (KafkaException e) {

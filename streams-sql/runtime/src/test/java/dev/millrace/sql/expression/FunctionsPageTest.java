@@ -23,8 +23,17 @@ class FunctionsPageTest {
     private static final Path PAGE = Path.of("../../docs/sql/functions.md");
 
     /** The planner calls these, and a query has other syntax for them. */
-    private static final Set<String> INTERNAL =
-            Set.of("row", "field", "item", "cast", "jsonb", "single_value", "sort_key", "variance_of", "stddev_of");
+    private static final Set<String> INTERNAL = Set.of(
+            "row",
+            "field",
+            "item",
+            "cast",
+            "jsonb",
+            "single_value",
+            "sort_key",
+            "error of",
+            "variance_of",
+            "stddev_of");
 
     private static final Map<String, String> SPELLINGS = Map.of("similar", "SIMILAR TO", "array", "ARRAY[…]");
     private static final String KEYWORDS = "and|or|not|in|case|i?like|= any|is .*";

@@ -81,7 +81,16 @@ class FunctionsTest {
                 .toLowerCase(Locale.ROOT)
                 .replace("\\|", "|");
         Set<String> syntax = Set.of(
-                "field", "item", "single_value", "sort_key", "variance_of", "stddev_of", "array", "cast", "similar");
+                "field",
+                "item",
+                "single_value",
+                "sort_key",
+                "error of",
+                "variance_of",
+                "stddev_of",
+                "array",
+                "cast",
+                "similar");
 
         assertThat(Stream.concat(Functions.names().stream(), Family.names())
                         .filter(name -> !syntax.contains(name))
