@@ -47,13 +47,13 @@
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
-      <version>3.2.4</version>
+      <version>3.3.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.roaringbitmap</groupId>
       <artifactId>RoaringBitmap</artifactId>
-      <version>1.6.23</version>
+      <version>1.8.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- Iceberg needs these too. The package has them already, and stores equal jars once. -->

@@ -31,7 +31,7 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-      <version>4.36.2</version>
+      <version>4.37.1</version>
     </dependency>
     <!-- Only for its parser of .proto files, which protobuf-java lacks. The excluded jars generate code. -->
     <dependency>
@@ -145,7 +145,7 @@
                 <artifactItem>
                   <groupId>com.google.api.grpc</groupId>
                   <artifactId>proto-google-common-protos</artifactId>
-                  <version>2.51.0</version>
+                  <version>2.85.0</version>
                 </artifactItem>
               </artifactItems>
               <includes>google/type/*.proto</includes>

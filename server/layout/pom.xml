@@ -35,7 +35,7 @@
     <dependency>
       <groupId>org.eclipse.xtext</groupId>
       <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
-      <version>2.37.0</version>
+      <version>2.45.0</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>
@@ -47,7 +47,7 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>33.7.2-jre</version>
+      <version>33.8.0-jre</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

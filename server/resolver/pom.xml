@@ -14,7 +14,7 @@
   <name>Millrace :: server :: resolver</name>
 
   <properties>
-    <mima.version>2.4.39</mima.version>
+    <mima.version>2.4.48</mima.version>
     <!-- Only "plugin install" loads these jars. Plugins, jobs and the class archives never see them. -->
     <resolver.directory>${project.basedir}/../target/lib/resolver</resolver.directory>
   </properties>

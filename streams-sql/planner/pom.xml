@@ -14,7 +14,7 @@
   <name>Millrace :: streams-sql :: planner</name>
 
   <properties>
-    <calcite.version>1.42.0</calcite.version>
+    <calcite.version>1.43.0</calcite.version>
     <!-- The program loads these jars for its first query. Plugins and jobs never see them. -->
     <planner.directory>${project.build.directory}/lib</planner.directory>
   </properties>
@@ -56,7 +56,7 @@
     <dependency>
       <groupId>org.apache.calcite.avatica</groupId>
       <artifactId>avatica-core</artifactId>
-      <version>1.28.0</version>
+      <version>1.30.0</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -67,7 +67,7 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>33.7.2-jre</version>
+      <version>33.8.0-jre</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -84,7 +84,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.10.0</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -96,7 +96,7 @@
     <dependency>
       <groupId>io.trino.tpch</groupId>
       <artifactId>tpch</artifactId>
-      <version>1.2</version>
+      <version>1.4</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

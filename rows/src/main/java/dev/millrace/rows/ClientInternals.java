@@ -6,7 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.net.URL;
+import java.net.URI;
 import java.util.Properties;
 import org.apache.kafka.common.KafkaException;
 
@@ -20,11 +20,13 @@ public final class ClientInternals {
     public static boolean areKnown() {
         // The file is looked up in the jar of the clients, since other jars have a file of the same name. The clients
         // have a class that reads it, but that class moved to another package in their release 4.4.
-        URL client = KafkaException.class.getResource("KafkaException.class");
+        String client = String.valueOf(KafkaException.class.getResource("KafkaException.class"));
+        String version =
+                client.replace("org/apache/kafka/common/KafkaException.class", "kafka/kafka-version.properties");
         var build = new Properties();
-        try (InputStream file = new URL(client, "../../../../kafka/kafka-version.properties").openStream()) {
+        try (InputStream file = URI.create(version).toURL().openStream()) {
             build.load(file);
-        } catch (IOException repackagedWithoutIt) {
+        } catch (IOException | IllegalArgumentException _) { // The clients are repackaged without it.
             return false;
         }
         return build.getProperty("version", "").strip().equals(VERSION);

@@ -89,6 +89,7 @@ final class ClassSearch {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private Set<PluginType> typesOf(@Nullable String className, Set<String> underWay) {
         if (className == null || className.startsWith("java.") || !underWay.add(className)) {
             return Set.of();

@@ -171,6 +171,7 @@ public final class Plugins implements Closeable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Set<String> addServices(ClassLoader loader) {
         Set<String> added = new HashSet<>();
         ClassLoader services = loader instanceof PluginClassLoader isolated ? isolated.withOwnResources() : loader;

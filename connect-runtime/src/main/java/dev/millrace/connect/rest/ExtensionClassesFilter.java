@@ -37,6 +37,7 @@ public final class ExtensionClassesFilter implements ContainerRequestFilter, Con
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         if (Thread.currentThread().getContextClassLoader() == combined) {
             Thread.currentThread().setContextClassLoader(combined.getParent());

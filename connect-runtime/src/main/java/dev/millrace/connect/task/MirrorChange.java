@@ -28,6 +28,7 @@ sealed interface MirrorChange {
      * Joins the rows of each topic into blocks. The tables of a log alternate, so rows may pass those of other topics. They never pass a change of the
      * source's offset, and all are in one transaction.
      */
+    @SuppressWarnings("ReferenceEquality")
     static List<MirrorChange> inBlocks(Collection<MirrorChange> changes) {
         List<MirrorChange> joined = new ArrayList<>();
         Map<String, List<Row>> runs = new LinkedHashMap<>();

@@ -129,6 +129,7 @@ public final class MirrorOutbox implements MirrorOutput {
         return new RecordHeader(Mirror.TIME, (topic + "@" + timeMicros).getBytes(UTF_8));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void note(SourceRecord origin, String topic, int records) {
         if (origin.sourceOffset() != lastOffset) {
             lastOffset = origin.sourceOffset();

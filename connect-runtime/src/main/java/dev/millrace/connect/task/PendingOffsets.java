@@ -17,6 +17,7 @@ final class PendingOffsets {
     private @Nullable Map<String, ?> lastOffset;
     private boolean hasLast;
 
+    @SuppressWarnings("ReferenceEquality")
     void put(@Nullable Map<String, ?> partition, @Nullable Map<String, ?> offset) {
         if (partition != lastPartition) {
             storeLast();

@@ -31,6 +31,7 @@ public final class PluginScope {
     }
 
     /** Returns the loader to pass to {@link #leave}. This pair allocates nothing, so it suits the calls for each record. */
+    @SuppressWarnings("ReferenceEquality")
     public static @Nullable ClassLoader enter(Object plugin) {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         ClassLoader own = plugin.getClass().getClassLoader();

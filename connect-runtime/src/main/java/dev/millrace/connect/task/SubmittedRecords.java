@@ -44,6 +44,7 @@ final class SubmittedRecords {
      */
     record Offsets(Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> byPartition, long records) {}
 
+    @SuppressWarnings("ReferenceEquality")
     synchronized Submitted submit(@Nullable Map<String, ?> partition, @Nullable Map<String, ?> offset) {
         Submitted record = new Submitted(offset);
         Deque<Submitted> queue = lastQueue;
@@ -83,6 +84,7 @@ final class SubmittedRecords {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void forgetEmptyQueues(Collection<Deque<Submitted>> queues) {
         queues.removeIf(queue -> queue.isEmpty() && queue != lastQueue);
     }

@@ -62,25 +62,29 @@ public final class DeadLetterParts {
 
     SinkRecovery sinkRecovery(SinkTask task, Supplier<SinkTask> instances, ReplayCheck check) {
         DeadLetterSettings.PutMode mode = tolerant ? settings.putMode() : DeadLetterSettings.PutMode.OFF;
-        SinkRecovery.Search search =
-                switch (mode) {
-                    case AUTO -> SinkRecovery.Search.UNLESS_CONNECTOR_REPORTS;
-                    case BUFFERED, UNBUFFERED -> SinkRecovery.Search.ALWAYS;
-                    case OFF -> SinkRecovery.Search.NEVER;
-                };
+        SinkRecovery.Search search = switch (mode) {
+            case AUTO -> SinkRecovery.Search.UNLESS_CONNECTOR_REPORTS;
+            case BUFFERED, UNBUFFERED -> SinkRecovery.Search.ALWAYS;
+            case OFF -> SinkRecovery.Search.NEVER;
+        };
         boolean buffers = mode == DeadLetterSettings.PutMode.AUTO
                 ? task instanceof TableSinkTask || SinkBuffering.isPossible(task.getClass())
                 : mode == DeadLetterSettings.PutMode.BUFFERED;
         // A connector that never had a replay needs no permission for the replay topic.
-        boolean replays = TopicCreator.inTime(replayTopic, clock, () -> new ClusterAdmin(admin)
-                        .describe(
-                                replayTopic, UnknownTopicOrPartitionException.class, TopicAuthorizationException.class))
+        boolean replays = TopicCreator.inTime(
+                        replayTopic,
+                        clock,
+                        () -> new ClusterAdmin(admin)
+                                .describe(
+                                        replayTopic,
+                                        UnknownTopicOrPartitionException.class,
+                                        TopicAuthorizationException.class))
                 .isPresent();
         return new SinkRecovery(
                 search, buffers, settings.consecutiveMax(), instances, replays ? replayTopic : null, check);
     }
 
-    /** Returns the queue of a source whose producer is from {@link RecordClients#producer} with these settings. */
+    /** Returns the queue of a source whose producer has these settings. */
     public SourceDeadLetters sourceQueue(
             Producer<byte[], byte[]> producer, Map<String, Object> producerSettings, TopicEnsurer topics) {
         ensure(

@@ -40,6 +40,7 @@ record PlannedWriters(
     private static final Logger LOG = LoggerFactory.getLogger(PlannedWriters.class);
 
     /** Returns those that a job may have to wait for; none if the workers have no mirror. May wait for the brokers. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<PlannedOrigins.Writer> before(String job, StartOrder order) {
         Collection<ConnectorPlan> connectors =
                 storage.plan().image().connectors().values();

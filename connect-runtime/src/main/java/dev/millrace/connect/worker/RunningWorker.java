@@ -212,7 +212,7 @@ public final class RunningWorker implements AutoCloseable {
 
     private static @Nullable String reason(Exception failure) {
         return failure instanceof TimeoutException
-                ? "no answer for " + TimeUnit.MILLISECONDS.toSeconds(CLUSTER_TIMEOUT_MS) + " s"
+                ? "no answer for " + CLUSTER_TIMEOUT_MS / 1_000 + " s"
                 : failure.getMessage();
     }
 

@@ -129,6 +129,7 @@ record StageReader(
         return mirror != null && mirror.halted() && position != null && position.of(topic) != SourceTime.UNKNOWN_MS;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private Map<String, SourceTime> times() {
         if (position != null) {
             return Map.of(plan.name(), position);

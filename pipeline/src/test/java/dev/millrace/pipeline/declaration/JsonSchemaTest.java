@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,15 +28,15 @@ class JsonSchemaTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static JsonNode tree;
-    private static JsonSchema schema;
+    private static Schema schema;
 
     @BeforeAll
     static void read() throws IOException {
         tree = JSON.readTree(ROOT.resolve("config/pipeline.schema.json").toFile());
-        schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(tree);
+        schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7).getSchema(tree);
     }
 
-    private static Set<ValidationMessage> validate(String yaml) {
+    private static List<?> validate(String yaml) {
         return schema.validate(JSON.<JsonNode>valueToTree(new Yaml().load(yaml)));
     }
 

@@ -25,6 +25,7 @@ public final class KeyedCells {
     }
 
     /** Returns the column for each part of a record's key; none unless all parts have one. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<String> keyColumns(ConnectRecord<?> record, List<String> columns) {
         if (record.key() == null || Mirror.isKeyless(record)) {
             return List.of();

@@ -165,6 +165,7 @@ public final class ConsoleContext implements AutoCloseable {
     }
 
     /** Returns the settings of a registry's client, with the login of the worker or its converter; empty without a registry. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public Map<String, Object> registrySettings() {
         if (schemaRegistryUrl == null) {
             return Map.of();

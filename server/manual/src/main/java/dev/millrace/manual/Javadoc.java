@@ -17,6 +17,7 @@ final class Javadoc {
     private Javadoc() {}
 
     /** Returns the content of each file by its path in the site. A checkout has none until its package is built. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static Map<String, byte[]> files(Path home) throws IOException {
         Path packaged = home.resolve("javadoc.jar");
         Path jar = Files.exists(packaged) ? packaged : home.resolve("distribution/target/javadoc.jar");

@@ -16,6 +16,7 @@ public abstract class StoredTable extends TableOperator {
 
     protected final TaskStore store;
 
+    @SuppressWarnings("this-escape") // The store sends no change before the task runs.
     protected StoredTable(OperatorSetup setup, StoreSpec spec) {
         super(setup);
         this.store = setup.openStore(spec);

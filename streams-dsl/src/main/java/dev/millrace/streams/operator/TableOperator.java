@@ -50,6 +50,7 @@ public abstract class TableOperator extends Operator {
         keepOldValues();
         return new PendingChanges() {
             @Override
+            @SuppressWarnings("ReferenceEquality")
             public @Nullable Pending find(Object key) {
                 Object sending = sendingKey;
                 return sending != null && (sending == key || identityOf(sending).equals(identityOf(key)))

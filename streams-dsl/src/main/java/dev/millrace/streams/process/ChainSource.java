@@ -62,6 +62,7 @@ final class ChainSource implements TaskGraph.Source {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public long peek(ConsumerRecord<byte[], byte[]> record, long partitionTimeMs) {
         if (source.timestampExtractor == TimestampExtractor.RECORD_TIME) {
             return record.timestamp();
@@ -100,6 +101,7 @@ final class ChainSource implements TaskGraph.Source {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable RelationBatch prepareAll(FetchedBlock run) {
         List<BatchColumn> columns = source.timestampExtractor == RowTimes.WRITE_TIME
                         && source.valueDeserializer instanceof RelationBatch.Reader reader

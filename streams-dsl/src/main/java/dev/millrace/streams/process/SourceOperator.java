@@ -31,6 +31,7 @@ final class SourceOperator extends Operator {
     }
 
     /** Returns the event time. The record is copied only for extractors that need more than its timestamp. */
+    @SuppressWarnings("ReferenceEquality")
     long timestampOf(ConsumerRecord<byte[], byte[]> raw, Object key, Object value, long partitionTimeMs) {
         if (timestampExtractor == TimestampExtractor.RECORD_TIME) {
             return raw.timestamp();

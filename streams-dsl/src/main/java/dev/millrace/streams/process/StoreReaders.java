@@ -17,6 +17,7 @@ final class StoreReaders {
 
     private StoreReaders() {}
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     static List<StoreReader> of(PlanNode node, NodeSetup setup) {
         var readers = new ArrayList<StoreReader>();
         if (setup.operator() instanceof WindowQueries aggregate) {

@@ -13,6 +13,7 @@ public final class SchemaChanges {
     }
 
     /** @param decoder that of the record, which is the same object for the same schema */
+    @SuppressWarnings("ReferenceEquality")
     public void onRecord(Object decoder) {
         if (decoder != last) {
             last = decoder;

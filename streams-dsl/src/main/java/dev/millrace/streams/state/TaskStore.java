@@ -297,6 +297,7 @@ public final class TaskStore implements RestorableStore {
         send(entry, value(entry));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void send(StateEntry entry, @Nullable Object value) {
         byte[] before = entry.sent;
         if (entry.value == null) {

@@ -142,7 +142,7 @@ final class KafkaFrontEnd implements FrontEnd {
                 return graph;
             }
 
-            /** Keeps the stores, since those in memory and the program's own have no tables. */
+            // Keeps the stores, since those in memory and the program's own have no tables.
             @Override
             public StreamTask promote(TaskGraph standby, TaskSetup setup) {
                 var graph = (NodeGraph) standby;

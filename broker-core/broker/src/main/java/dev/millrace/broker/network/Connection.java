@@ -417,6 +417,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Allows the thread that completes a pending fetch to send its response, if the loop has nothing else to write. */
+    @SuppressWarnings("ReferenceEquality")
     private void offerLease() {
         InFlightRequest fetch = responses.onlyPendingFetch();
         if (lease == null

@@ -81,12 +81,14 @@ final class ConnectionMemory {
     }
 
     /** The decoded request takes the place of its frame. */
+    @SuppressWarnings("ReferenceEquality")
     void onDecoded(Object frame, Object request) {
         if (overdraftRequest == frame) {
             overdraftRequest = request;
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void onReleased(Object request) {
         if (overdraftRequest == request) {
             overdraftRequest = null;

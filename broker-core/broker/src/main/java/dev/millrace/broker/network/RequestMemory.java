@@ -142,6 +142,7 @@ final class RequestMemory {
     }
 
     /** Returns whether the reader has the overdraft and its request is still incomplete. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isOverdrawing(Reader reader) {
         if (overdrawing != reader) {
             return false;
@@ -152,12 +153,14 @@ final class RequestMemory {
     }
 
     /** The reader's request is complete: the overdraft covers no further request. */
+    @SuppressWarnings("ReferenceEquality")
     synchronized void spendOverdraft(Reader reader) {
         if (overdrawing == reader) {
             overdraftSpent = true;
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean hasOverdraft(Reader reader) {
         return overdrawing == reader;
     }
@@ -168,6 +171,7 @@ final class RequestMemory {
     }
 
     /** Passes the overdraft on, once the request that needed it is released. */
+    @SuppressWarnings("ReferenceEquality")
     void endOverdraft(Reader reader) {
         Reader next;
         synchronized (this) {

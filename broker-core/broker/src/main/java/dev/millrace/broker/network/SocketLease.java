@@ -45,6 +45,7 @@ final class SocketLease {
      * response first. A loop with more tasks queued leaves the answer to the connection's loop, so that many consumers
      * of one record are served in parallel. Any thread.
      */
+    @SuppressWarnings("ReferenceEquality")
     boolean answer(InFlightRequest inFlight, ApiMessage answer) {
         SingleThreadEventExecutor current = currentLoop();
         if (current == null || current == socket.eventLoop() || current.pendingTasks() > 0 || !acquire()) {

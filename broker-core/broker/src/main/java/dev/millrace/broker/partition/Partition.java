@@ -450,6 +450,7 @@ public final class Partition {
         return full ? diskFullError(cause) : new KafkaStorageException("The log failed: " + cause, cause);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void takeOutOfService(Leadership.Serving failedLeadership, Exception cause) {
         if (leadership != failedLeadership) {
             return;

@@ -143,16 +143,19 @@ public final class Partitions implements ImageSubscriber {
         directories.recoverMoves(opener::failDirectory).forEach(deleter::discard);
         strays.read();
         for (Loop loop : loops) {
-            repeat(loop, settings.retentionCheckIntervalMs(), partition -> partition
-                    .retention()
-                    .retain());
-            repeat(loop, settings.producerIdExpirationCheckIntervalMs(), partition -> partition
-                    .retention()
-                    .expireProducers());
+            repeat(
+                    loop,
+                    settings.retentionCheckIntervalMs(),
+                    partition -> partition.retention().retain());
+            repeat(
+                    loop,
+                    settings.producerIdExpirationCheckIntervalMs(),
+                    partition -> partition.retention().expireProducers());
             if (cluster != null) {
-                repeat(loop, ISR_REVIEW_INTERVAL_MS, partition -> partition
-                        .replication()
-                        .review());
+                repeat(
+                        loop,
+                        ISR_REVIEW_INTERVAL_MS,
+                        partition -> partition.replication().review());
             }
         }
         scheduleProbe(loops.get(0));
@@ -457,6 +460,7 @@ public final class Partitions implements ImageSubscriber {
     }
 
     /** Visits the partitions of the loop in steps, between which it serves requests. */
+    @SuppressWarnings("ReferenceEquality")
     private void visit(Loop loop, Iterator<Partition> remaining, Consumer<Partition> task, Runnable done) {
         for (int visited = 0; visited < VISITS_PER_STEP && remaining.hasNext(); ) {
             Partition partition = remaining.next();

@@ -46,6 +46,7 @@ final class PendingAcks {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void expire(ResponseCallback<AppendResult> callback) {
         for (Iterator<PendingAck> acks = waiting.iterator(); acks.hasNext(); ) {
             if (acks.next().callback() == callback) {

@@ -187,6 +187,7 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<ShardRecord> encode(List<E> events) {
         if (events.isEmpty()) {
             return List.of();

@@ -177,6 +177,7 @@ final class ShardLifecycle<C, E> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void onReplayed(Shard<C, E> shard, Phase.Loading<C, E> loading) {
         if (phase == loading) {
             loading.ended().forEach(shard::apply);
@@ -191,6 +192,7 @@ final class ShardLifecycle<C, E> {
         running.start();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void onLoadFailed(Phase.Loading<C, E> loading, Throwable failure) {
         if (phase == loading) {
             report("shard failed to load", failure);
@@ -209,6 +211,7 @@ final class ShardLifecycle<C, E> {
     }
 
     /** Loads the shard after a delay, because the failure may repeat and each attempt reads the whole log. */
+    @SuppressWarnings("ReferenceEquality")
     private void loadLater(Phase.Loading<C, E> waiting) {
         loop().schedule(loop().nowMs() + LOAD_RETRY_MS, () -> {
             if (phase == waiting) {

@@ -76,6 +76,7 @@ public record DeclaredTopics(ClusterAdmin cluster) {
     }
 
     /** Returns a line for each declared setting that an existing topic does not have, except for those of its kind. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<String> differences(Topic topic) {
         Map<String, String> chosen = new TreeMap<>(topic.config());
         if (TopicKind.of(chosen).isPresent()) {

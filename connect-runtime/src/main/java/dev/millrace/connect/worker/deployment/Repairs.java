@@ -48,6 +48,7 @@ final class Repairs implements Repair.Finder {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<Repair> find(List<Step> steps, Consumer<Diagnostic> problems) {
         // A claim of one topic that the request does not declare means that its client looks after the topics.
         List<ApplyRequest.Wanted> writers = request.connectors().stream()
@@ -73,9 +74,10 @@ final class Repairs implements Repair.Finder {
                     .flatMap(source -> reload(step, source.claims(), existing, settings, problems).stream())
                     .forEach(repairs::add);
         }
-        new TreeMap<>(settings).forEach((topic, present) -> wantedKind(topic, writers)
-                .filter(kind -> kind.replaces(present.own()))
-                .ifPresent(kind -> repairs.add(change(topic, resolved(topic, kind, problems)))));
+        new TreeMap<>(settings)
+                .forEach((topic, present) -> wantedKind(topic, writers)
+                        .filter(kind -> kind.replaces(present.own()))
+                        .ifPresent(kind -> repairs.add(change(topic, resolved(topic, kind, problems)))));
         return repairs;
     }
 

@@ -28,12 +28,12 @@ final class IcebergLibraries {
                     "fba0355f0d54bd68e21170e0e5f05632845d42ba346945017d2156e66297b85f",
                     "org.apache.iceberg.parquet.ParquetUtil"),
             new Library(
-                    "com.github.ben-manes.caffeine:caffeine:3.2.4",
-                    "9d9d2cfd681fd9272ded3d27c9930db12f89f732345975aa113ebc223bbf1224",
+                    "com.github.ben-manes.caffeine:caffeine:3.3.1",
+                    "1f916d052a3f8c0c10951f343f043f176ff2d3c2f9e380e15f0be673c5e67c48",
                     "com.github.benmanes.caffeine.cache.Caffeine"),
             new Library(
-                    "org.roaringbitmap:RoaringBitmap:1.6.23",
-                    "3f066de14a15c782ef24cd305cc7e90406e887913b9f8a6e08f342c566270f2a",
+                    "org.roaringbitmap:RoaringBitmap:1.8.0",
+                    "a7c5ceb08d58dcd8db8114c83312f41e05cf75f75b754654d087d0a0a3355430",
                     "org.roaringbitmap.RoaringBitmap"));
 
     private IcebergLibraries() {}

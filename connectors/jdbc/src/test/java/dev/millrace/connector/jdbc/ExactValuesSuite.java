@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -236,7 +237,9 @@ abstract class ExactValuesSuite {
             sink.start(worker).put(List.of(record(0, "v", FLOAT64_SCHEMA, -0.0)));
 
             boolean kept = sink.rows("SELECT v FROM orders").equals(List.of(-0.0));
-            assertThat(kept).isEqualTo(kind == TestDatabase.POSTGRESQL || kind == TestDatabase.DUCKDB);
+            assertThat(kept)
+                    .isEqualTo(Set.of(TestDatabase.POSTGRESQL, TestDatabase.DUCKDB, TestDatabase.SQLITE)
+                            .contains(kind));
             assertThat(warnings.lines()).hasSize(kept ? 0 : 1);
         }
     }

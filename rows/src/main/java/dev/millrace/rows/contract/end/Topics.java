@@ -63,6 +63,7 @@ public record Topics(String start, @Nullable String family, String prefix) {
     }
 
     /** Returns whether a pattern matches the topic, or may match one of the family. */
+    @SuppressWarnings("JdkObsolete") // Only hitEnd tells that a longer text could match.
     public boolean meets(Pattern pattern) {
         Matcher matcher = pattern.matcher(start);
         return matcher.matches() || (family != null && matcher.hitEnd());

@@ -69,7 +69,7 @@ final class RebalancePlan {
         }
         while (replicas.size() > size) {
             Integer worst = Collections.max(replicas, bestFirst(topic, replicas));
-            replicas.remove(worst);
+            replicas.remove(/* element */ worst);
             replicaCounts.add(topic, worst, -1);
         }
         while (replicas.size() < size) {

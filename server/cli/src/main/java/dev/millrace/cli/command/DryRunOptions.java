@@ -142,6 +142,7 @@ public final class DryRunOptions {
     }
 
     /** Returns the address and login of the registry: that of a server's settings, or else that of other commands. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static Map<String, Object> registry(Invocation invocation, ServerConfig server, BrokerAccess cluster)
             throws UsageException {
         String url = registryUrl(server);

@@ -29,6 +29,7 @@ public final class OffsetText {
         return positions.offsets().isEmpty() ? List.of("no offsets") : table.lines();
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<String> of(List<Positions.Move> moves) {
         if (moves.isEmpty()) {
             return List.of("no changes");

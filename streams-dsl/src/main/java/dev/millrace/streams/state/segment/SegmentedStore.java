@@ -128,6 +128,7 @@ public final class SegmentedStore implements RestorableStore {
         table.remove(row.key(), row.timeMs(), row.qualifier());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void log(TimedRow row) {
         if (changelog != ChangelogWriter.NONE) {
             changelog.append(recordKey(row), row.valueBytes(), row.timestampMs());

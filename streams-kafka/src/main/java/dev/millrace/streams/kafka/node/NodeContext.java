@@ -105,6 +105,7 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public <K, V> void forward(Record<K, V> record, @Nullable String childName) {
         ProcessorNode<?, ?, ?, ?> parent = requireNode();
         ProcessorRecordContext outer = recordContext;

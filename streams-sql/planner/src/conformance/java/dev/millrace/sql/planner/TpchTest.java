@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,7 +65,8 @@ class TpchTest {
         duckDb.execute("CREATE SCHEMA earlier; CREATE SCHEMA later");
         Distributions words = Distributions.getDefaultDistributions();
         // The usual pool of comments has 300 MB.
-        var comments = new TextPool(1 << 20, words);
+        var pool = new TextPool(1 << 20, words);
+        Supplier<TextPool> comments = () -> pool;
         add(TpchTable.REGION, new RegionGenerator(words, comments), folder);
         add(TpchTable.NATION, new NationGenerator(words, comments), folder);
         add(TpchTable.PART, new PartGenerator(SCALE, 1, 1, words, comments), folder);

@@ -25,8 +25,9 @@ public final class ValueOrder {
             case BYTES -> (a, b) -> Arrays.compareUnsigned((byte[]) a, (byte[]) b);
             case INTERVAL -> Comparator.comparing(value -> Interval.of(value).length());
             case TIME_WITH_ZONE ->
-                (a, b) -> ((OffsetTime) a).compareTo((OffsetTime) b)
-                        * (((OffsetTime) a).isEqual((OffsetTime) b) ? -1 : 1);
+                (a, b) -> ((OffsetTime) a).isEqual((OffsetTime) b)
+                        ? ((OffsetTime) b).compareTo((OffsetTime) a)
+                        : ((OffsetTime) a).compareTo((OffsetTime) b);
             case ARRAY -> {
                 Comparator<Object> elements = Comparator.nullsLast(of(Types.member(type, 0)));
                 yield (a, b) -> Arrays.compare(((List<?>) a).toArray(), ((List<?>) b).toArray(), elements);

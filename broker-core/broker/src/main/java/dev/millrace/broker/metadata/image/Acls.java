@@ -40,6 +40,7 @@ public final class Acls {
     }
 
     /** Returns the ACLs that match. Reads only those of one resource name and principal, as far as the filter gives them. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<AclBinding> matching(Set<AclBinding> acls, AclBindingFilter filter) {
         String name = filter.patternFilter().name();
         if (name == null || filter.patternFilter().patternType() == PatternType.MATCH) {

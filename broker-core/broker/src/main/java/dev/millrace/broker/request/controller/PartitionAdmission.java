@@ -138,6 +138,7 @@ public final class PartitionAdmission {
     }
 
     /** Returns the brokers that the image does not count yet; none for an unknown partition. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private Set<Integer> newReplicas(TopicPartition id, List<Integer> target) {
         TopicImage topic = image.topic(id.topic());
         PartitionImage partition = topic == null ? null : topic.partition(id.partition());

@@ -92,6 +92,7 @@ public final class LeaderEpochs {
      *
      * @param forced whether the file must survive a power failure, once the directory is synced
      */
+    @SuppressWarnings("ReferenceEquality")
     public synchronized void store(boolean forced) throws IOException {
         Entry[] now = entries;
         if (now == stored) {

@@ -21,6 +21,7 @@ public final class IndexDescriptions {
      *
      * @throws ConnectException when the cluster can't be read
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<Table> of(ElasticsearchSourceConfig config) {
         if (!config.hasSchema()) {
             return List.of();

@@ -23,7 +23,7 @@ import java.util.zip.GZIPInputStream;
 /** Sends one request, within the limits for time and size. Thread-safe. */
 record Transport(int timeoutMs, int bytesMax) {
 
-    /** Java 17 can't close a client, so all tasks share one. It follows no redirect. */
+    /** All tasks share one client and its threads. It follows no redirect. */
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class HookBatches {
     private final SentRows sent;
     private final @Nullable String id;
     private final int idsKept;
-    private final Map<CompletableFuture<Reply>, Reply> replies = new HashMap<>();
+    private final IdentityHashMap<CompletableFuture<Reply>, Reply> replies = new IdentityHashMap<>();
 
     private int uncommitted;
     private boolean hasWarned;

@@ -66,6 +66,7 @@ public record ColumnTypes(DecimalTypes decimals) {
         return of(schema, ids, List.of());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Type of(Schema schema, IntSupplier ids, List<Schema> enclosing) {
         if (enclosing.stream().anyMatch(outer -> outer == schema)) {
             return Types.StringType.get(); // Iceberg has no recursive types.

@@ -37,6 +37,9 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
     /** The type of a table in which the database keeps an index, such as one for full-text search. */
     public static final String SHADOW = "SHADOW TABLE";
 
+    /** The drivers' other names for tables that are read and written like any. SQLite's full-text indexes are virtual. */
+    private static final Set<String> PLAIN_TABLES = Set.of("BASE TABLE", "VIRTUAL TABLE");
+
     /** The types of tables that rows can be written to. */
     public static final Set<String> WRITABLE = Set.of(
             "TABLE", PARTITIONED, "FOREIGN TABLE", "VIEW", "GLOBAL TEMPORARY", "LOCAL TEMPORARY", "TEMPORARY TABLE");
@@ -102,7 +105,9 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
             while (rows.next()) {
                 String schema = rows.getString(dialect.schemasAreCatalogs() ? "TABLE_CAT" : "TABLE_SCHEM");
                 String type = String.valueOf(rows.getString("TABLE_TYPE")).toUpperCase(Locale.ROOT);
-                tables.put(TableName.in(schema, rows.getString("TABLE_NAME")), type.replace("BASE TABLE", "TABLE"));
+                tables.put(
+                        TableName.in(schema, rows.getString("TABLE_NAME")),
+                        PLAIN_TABLES.contains(type) ? "TABLE" : type);
             }
         }
         return tables;

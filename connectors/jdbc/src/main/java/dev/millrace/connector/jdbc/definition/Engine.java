@@ -528,6 +528,7 @@ public abstract class Engine {
     }
 
     /** Returns the names in a list of columns; none if it has an expression. A prefix's length and an order are ignored. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     protected List<String> plainColumns(String list) {
         List<String> names = new ArrayList<>();
         for (String item : SqlTokens.items(list, syntax)) {

@@ -31,8 +31,8 @@ public final class DuckDbDialect implements Dialect {
 
     /** Older drivers can't read the files of DuckDB 2, and may take an error for the end of a result. The pom has the same version. */
     static final Library DRIVER = new Library(
-            "org.duckdb:duckdb_jdbc:2.0.0.1",
-            "6cb8b0e0fc51b2e45aead2d2c1e1fd09dd10267db2966e69aaab0de67319f826",
+            "org.duckdb:duckdb_jdbc:2.0.1.0",
+            "3f55cea5cac918c8b4f0519be019f2323fffbdc482dfcd5f73f54189ba9ad5ce",
             "org.duckdb.DuckDBDriver");
 
     /** DuckDB's own defaults take most of the machine, download extensions, read any file, and make files that DuckDB 1 can't open. */

@@ -64,6 +64,7 @@ final class InterimRows {
      *
      * @param inAnyColumn whether to change the columns without an index too
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<Choice> withoutUniqueValues(SinkRow row, boolean inAnyColumn) {
         Target target = row.target();
         if (target.keys() == 0) {

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.sink;
 
-import org.apache.kafka.common.TopicPartition;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.math.BigDecimal;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import org.apache.kafka.common.TopicPartition;
 
 /** Counts the rows of tables in a small share of the task's time, and has each count checked for the changes of others. Task's thread only. */
 final class RowCounts {
@@ -89,7 +89,8 @@ final class RowCounts {
             }
             long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
             // Another task may have deleted the rows during the count.
-            long versionAfter = rows < before.rows ? versionsAt(offsets.written()).applyAsLong(topics) : version;
+            long versionAfter =
+                    rows < before.rows ? versionsAt(offsets.written()).applyAsLong(topics) : version;
             changes.check(table, topics, before, new Count(versionAfter, rows, clockMs.getAsLong()));
             counts.put(table, new Count(version, rows, clockMs.getAsLong()));
             if (clockMs.getAsLong() >= untilMs) {

@@ -68,6 +68,11 @@ final class SqliteTypes implements SqlTypes {
         return TABLE;
     }
 
+    @Override
+    public boolean keepsNegativeZero() {
+        return true;
+    }
+
     /** SQLite has no arrays, and enforces no size. The sink keeps to the scale of a decimal. */
     @Override
     public ColumnType existing(String declaration) {

@@ -99,6 +99,7 @@ final class FileSchema {
     }
 
     /** Parquet has neither empty nor recursive groups, so such structs become JSON. */
+    @SuppressWarnings("ReferenceEquality")
     private Column column(String parent, String name, Schema schema, boolean isOptional, List<Schema> enclosing) {
         Type.Repetition repetition = isOptional ? Type.Repetition.OPTIONAL : Type.Repetition.REQUIRED;
         String path = parent + name;

@@ -63,6 +63,7 @@ final class FinishedFiles {
      *
      * @return their old paths
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<Location> cleanUp() {
         if (waiting.isEmpty()) {
             return List.of();

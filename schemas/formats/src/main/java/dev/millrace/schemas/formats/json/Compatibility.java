@@ -99,8 +99,10 @@ final class Compatibility {
                 .filter(each -> former.stream().anyMatch(old -> areSame(each, old)))
                 .toList();
         var own = new Compatibility(readerLinks, readerLinks, false);
-        return exclusive.valueStream().filter(each -> !kept.contains(each)).anyMatch(added -> kept.stream()
-                .anyMatch(old -> own.includes(added, old) || own.includes(old, added)));
+        return exclusive
+                .valueStream()
+                .filter(each -> !kept.contains(each))
+                .anyMatch(added -> kept.stream().anyMatch(old -> own.includes(added, old) || own.includes(old, added)));
     }
 
     private boolean includes(JsonNode wide, JsonNode narrow) {
@@ -201,9 +203,10 @@ final class Compatibility {
                             Stream.<JsonNode>of(written), Trees.items(written.path(Branches.ALSO)).stream())
                     .toList();
             readers.spend(promises.size());
-            if (promises.stream().noneMatch(promise -> new Pair((ObjectNode) constraint, (ObjectNode) promise, path)
-                    .problems()
-                    .isEmpty())) {
+            if (promises.stream()
+                    .noneMatch(promise -> new Pair((ObjectNode) constraint, (ObjectNode) promise, path)
+                            .problems()
+                            .isEmpty())) {
                 narrowed(constraint.fieldNames().next());
             }
         }
@@ -238,7 +241,8 @@ final class Compatibility {
             JsonNode limit = read.path(keyword);
             JsonNode given = written.path(keyword);
             boolean holds = limit.isNumber()
-                    ? given.isNumber() && sign * limit.decimalValue().compareTo(given.decimalValue()) >= 0
+                    ? given.isNumber()
+                            && sign * Integer.signum(limit.decimalValue().compareTo(given.decimalValue())) >= 0
                     : !limit.asBoolean() || given.asBoolean();
             if (!holds) {
                 narrowed(keyword);

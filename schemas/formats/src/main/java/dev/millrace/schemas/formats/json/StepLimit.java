@@ -1,16 +1,15 @@
 package dev.millrace.schemas.formats.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.AbstractJsonValidator;
-import com.networknt.schema.AbstractKeyword;
 import com.networknt.schema.ExecutionContext;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.JsonValidator;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaContext;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.ValidationContext;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.keyword.AbstractKeyword;
+import com.networknt.schema.keyword.AbstractKeywordValidator;
+import com.networknt.schema.keyword.KeywordValidator;
+import com.networknt.schema.path.NodePath;
 import dev.millrace.rows.schema.InvalidSchemaException;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -29,25 +28,19 @@ final class StepLimit extends AbstractKeyword {
 
     /** Sets the limit for a record of this length. */
     static void begin(ExecutionContext execution, int chars) {
-        execution.getCollectorContext().add(KEYWORD, new AtomicLong(STEPS_MIN + (long) STEPS_PER_CHAR * chars));
+        execution.getCollectorContext().put(KEYWORD, new AtomicLong(STEPS_MIN + (long) STEPS_PER_CHAR * chars));
     }
 
     @Override
-    public JsonValidator newValidator(
-            SchemaLocation location,
-            JsonNodePath path,
-            JsonNode value,
-            com.networknt.schema.JsonSchema parent,
-            ValidationContext context) {
-        return new AbstractJsonValidator(location, path, this, value) {
+    public KeywordValidator newValidator(
+            SchemaLocation location, JsonNode value, Schema parent, SchemaContext context) {
+        return new AbstractKeywordValidator(this, value, location) {
             @Override
-            public Set<ValidationMessage> validate(
-                    ExecutionContext execution, JsonNode node, JsonNode root, JsonNodePath place) {
-                if (((AtomicLong) execution.getCollectorContext().get(KEYWORD)).decrementAndGet() < 0) {
+            public void validate(ExecutionContext execution, JsonNode node, JsonNode root, NodePath place) {
+                if (execution.getCollectorContext().<AtomicLong>get(KEYWORD).decrementAndGet() < 0) {
                     throw new InvalidSchemaException(
                             "The schema takes too many steps to check a record: combine fewer references");
                 }
-                return Set.of();
             }
         };
     }

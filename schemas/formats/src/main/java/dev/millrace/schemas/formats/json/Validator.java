@@ -4,17 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.AbsoluteIri;
-import com.networknt.schema.AnnotationKeyword;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonSchemaException;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.PathType;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.Specification;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.keyword.AnnotationKeyword;
+import com.networknt.schema.path.PathType;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.resource.InputStreamSource;
+import com.networknt.schema.resource.SchemaLoader;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.schema.InvalidSchemaException;
@@ -33,18 +35,18 @@ final class Validator {
 
     private static final String DRAFTS_IN_JAR = "classpath:draft";
 
-    private static final SchemaValidatorsConfig CONFIG = SchemaValidatorsConfig.builder()
+    private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
             .pathType(PathType.JSON_POINTER)
-            .preloadJsonSchema(false)
+            .preloadSchema(false)
             .formatAssertionsEnabled(false)
             .regularExpressionFactory(Validator::pattern)
             .build();
 
-    private static final Map<SpecVersion.VersionFlag, Validator> DRAFTS = new ConcurrentHashMap<>();
+    private static final Map<SpecificationVersion, Validator> DRAFTS = new ConcurrentHashMap<>();
 
-    private final com.networknt.schema.JsonSchema schema;
+    private final Schema schema;
 
-    private Validator(com.networknt.schema.JsonSchema schema) {
+    private Validator(Schema schema) {
         this.schema = schema;
     }
 
@@ -52,11 +54,11 @@ final class Validator {
     static void requireValid(JsonNode schema) {
         Validator draft = DRAFTS.computeIfAbsent(
                 draftOf(schema),
-                version -> new Validator(factory(version).getSchema(SchemaLocation.of(version.getId()), CONFIG)));
+                version -> new Validator(registry(version).getSchema(SchemaLocation.of(version.getDialectId()))));
         try {
             draft.schema.validate(schema).stream().findFirst().ifPresent(fault -> {
                 throw new InvalidSchemaException(
-                        "The schema is not valid JSON Schema: " + Printable.line(fault.getMessage()));
+                        "The schema is not valid JSON Schema: " + Printable.line(fault.toString()));
             });
         } catch (StackOverflowError e) {
             throw new InvalidSchemaException("The schema is too deep to be checked: nest fewer types");
@@ -86,8 +88,8 @@ final class Validator {
             bundle.withObjectProperty("definitions").set(String.valueOf(i), parts.get(i));
         }
         try {
-            return new Validator(factory(draftOf(links.root)).getSchema(bundle, CONFIG));
-        } catch (JsonSchemaException e) {
+            return new Validator(registry(draftOf(links.root)).getSchema(bundle));
+        } catch (SchemaException e) {
             throw unusable(e);
         }
     }
@@ -107,22 +109,20 @@ final class Validator {
     }
 
     void check(String json) throws ValueException {
-        ValidationMessage fault;
+        com.networknt.schema.Error fault;
         try {
             fault =
                     schema
-                            .validate(
-                                    Trees.record(json),
-                                    (execution, context) -> StepLimit.begin(execution, json.length()))
+                            .validate(Trees.record(json), (execution, _) -> StepLimit.begin(execution, json.length()))
                             .stream()
                             .findFirst()
                             .orElse(null);
-        } catch (JsonSchemaException | java.util.regex.PatternSyntaxException | StackOverflowError e) {
+        } catch (SchemaException | java.util.regex.PatternSyntaxException | StackOverflowError e) {
             throw unusable(e);
         }
         if (fault != null) {
             String name = fault.getProperty() == null ? "" : " for " + Printable.line(fault.getProperty());
-            var broken = new ValueException("breaks the schema's keyword '" + fault.getType() + "'" + name);
+            var broken = new ValueException("breaks the schema's keyword '" + fault.getKeyword() + "'" + name);
             String place = fault.getInstanceLocation().toString();
             throw place.isEmpty() ? broken : broken.in(place.substring(1).replace('/', '.'));
         }
@@ -144,35 +144,40 @@ final class Validator {
     }
 
     /** The library would warn of each keyword that the draft lacks, such as {@code connect.type}. */
-    private static JsonSchemaFactory factory(SpecVersion.VersionFlag draft) {
-        JsonMetaSchema silent = JsonMetaSchema.builder(
-                        JsonSchemaFactory.checkVersion(draft).getInstance())
-                .unknownKeywordFactory((keyword, context) ->
+    private static SchemaRegistry registry(SpecificationVersion draft) {
+        Dialect silent = Dialect.builder(Specification.getDialect(draft))
+                .unknownKeywordFactory((keyword, _) ->
                         keyword.equals(StepLimit.KEYWORD) ? new StepLimit() : new AnnotationKeyword(keyword))
                 .build();
-        return JsonSchemaFactory.getInstance(
-                draft, builder -> builder.metaSchema(silent).schemaLoaders(loaders -> loaders.add(Validator::draft)));
+        var drafts = new SchemaLoader(Validator::draft) {
+            @Override
+            protected InputStreamSource getClasspathResource(AbsoluteIri iri) {
+                return draft(iri);
+            }
+        };
+        return SchemaRegistry.withDefaultDialect(
+                silent, builder -> builder.schemaRegistryConfig(CONFIG).schemaLoader(drafts));
     }
 
-    /** Opens the library's copy of a draft. Its own loaders would fetch any URL, and look in the thread's class loader, which lacks its jar. */
+    /** Opens the library's copy of a draft. Its own loader would open any resource, and look in the thread's class loader, which lacks its jar. */
     private static InputStreamSource draft(AbsoluteIri iri) {
         if (!iri.toString().startsWith(DRAFTS_IN_JAR)) {
             throw new InvalidSchemaException(
                     "The schema needs " + iri + ", which is no known draft: remove that reference");
         }
-        return () -> JsonSchemaFactory.class.getResourceAsStream(iri.toString().replace("classpath:", "/"));
+        return () -> SchemaRegistry.class.getResourceAsStream(iri.toString().replace("classpath:", "/"));
     }
 
     /** Confluent's default is draft 7. */
-    private static SpecVersion.VersionFlag draftOf(JsonNode schema) {
+    private static SpecificationVersion draftOf(JsonNode schema) {
         String declared =
                 schema.path("$schema").asText("").replaceFirst("^https?:", "").replace("#", "");
-        return Stream.of(SpecVersion.VersionFlag.values())
-                .filter(draft -> draft.getId()
+        return Stream.of(SpecificationVersion.values())
+                .filter(draft -> draft.getDialectId()
                         .replaceFirst("^https?:", "")
                         .replace("#", "")
                         .equals(declared))
                 .findFirst()
-                .orElse(SpecVersion.VersionFlag.V7);
+                .orElse(SpecificationVersion.DRAFT_7);
     }
 }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,7 @@ final class TextWriter {
                         .takeWhile(type -> !type.getName().equals(entry.getName()))
                         .filter(type -> !type.getOptions().getMapEntry())
                         .toList();
-                before.forEach(type -> message(nested.remove(type.getName())));
+                before.forEach(type -> message(Objects.requireNonNull(nested.remove(type.getName()))));
                 nested.remove(entry.getName());
                 field("map<" + type(entry.getField(0)) + ", " + type(entry.getField(1)) + ">", field);
             } else if (!isInOneof(field)) {

@@ -56,6 +56,7 @@ final class CompatibilityCheck {
         return List.of();
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<String> problems(SchemaVersion version) {
         String name = "version " + version.version();
         if (!version.definition().type().equals(type)) {

@@ -59,13 +59,14 @@ final class Lane {
 
     /** Orders lanes by their turn. Of two at one timestamp, the lane with a match at hand is first. */
     static int compare(Lane a, Lane b) {
-        int direction = a.backward ? -1 : 1;
+        Lane first = a.backward ? b : a;
+        Lane second = a.backward ? a : b;
         if (a.timestamp != b.timestamp) {
-            return direction * Long.compare(a.timestamp, b.timestamp);
+            return Long.compare(first.timestamp, second.timestamp);
         }
         return a.hasMatch() != b.hasMatch()
                 ? Boolean.compare(b.hasMatch(), a.hasMatch())
-                : direction * Integer.compare(a.partition, b.partition);
+                : Integer.compare(first.partition, second.partition);
     }
 
     int partition() {

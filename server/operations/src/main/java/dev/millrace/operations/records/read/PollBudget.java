@@ -69,6 +69,7 @@ final class PollBudget implements Deserializer<byte[]> {
     }
 
     /** Returns a poll's records before the postponed ones, and seeks each partition back to its first postponed record. */
+    @SuppressWarnings("ReferenceEquality")
     ConsumerRecords<byte[], byte[]> admitted(
             ConsumerRecords<byte[], byte[]> polled, ObjLongConsumer<TopicPartition> seek) {
         if (!postpones) {

@@ -130,6 +130,7 @@ public record Statement(@Nullable String view, List<String> columns, SqlNode que
         return new Tokens(words);
     }
 
+    @SuppressWarnings("NullAway") // The manager gets its tokens from a list, and reads no characters.
     private static SqlNode parseQuery(Tokens tokens) {
         var source = new SqlParserImplTokenManager(null) {
             int taken;

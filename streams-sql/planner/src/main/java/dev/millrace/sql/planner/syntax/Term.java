@@ -43,6 +43,7 @@ public sealed interface Term {
     }
 
     /** Returns the outermost matching terms, without those inside of subqueries. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     default List<Term> find(Predicate<Term> wanted) {
         if (wanted.test(this)) {
             return List.of(this);

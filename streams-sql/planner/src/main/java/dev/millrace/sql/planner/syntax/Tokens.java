@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.calcite.sql.parser.impl.SqlParserImplConstants;
@@ -235,7 +236,8 @@ final class Tokens {
         }
         String name = String.valueOf(function.image);
         if (name.equals("trim")) {
-            function.image = TRIMS.containsKey(words.peek(0)) ? TRIMS.get(words.take()) : "btrim";
+            function.image =
+                    TRIMS.containsKey(words.peek(0)) ? Objects.requireNonNull(TRIMS.get(words.take())) : "btrim";
             words.skip("from");
         } else if (name.equals("extract")) {
             text(words.take().replace("'", ""));

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -122,7 +123,8 @@ final class ConsumerGroup implements ClassicMemberHost {
 
     @Override
     public Predicate<String> subscription() {
-        return subscribedTopics()::contains;
+        Set<String> topics = subscribedTopics();
+        return topics::contains;
     }
 
     @Override

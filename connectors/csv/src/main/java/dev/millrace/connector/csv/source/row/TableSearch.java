@@ -101,6 +101,7 @@ public record TableSearch(
     }
 
     /** Returns the separators to try. The first one wins if there is no evidence for another. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<Character> candidates(Optional<Character> announced) {
         if (isSeparatorGiven) {
             return List.of(dialect.separator());

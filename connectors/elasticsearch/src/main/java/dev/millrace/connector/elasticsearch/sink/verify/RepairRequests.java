@@ -79,6 +79,7 @@ final class RepairRequests {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<Conflict> send(List<Write> writes, boolean returnsConflicts) throws IOException {
         if (writes.isEmpty()) {
             return List.of();

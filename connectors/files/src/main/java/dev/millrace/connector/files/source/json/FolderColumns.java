@@ -21,6 +21,7 @@ final class FolderColumns {
         this.fields = fields;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     Struct addTo(Struct row) {
         if (fields.isEmpty()) {
             return row;

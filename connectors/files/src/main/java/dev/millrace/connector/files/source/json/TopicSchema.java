@@ -174,6 +174,7 @@ final class TopicSchema {
     }
 
     /** @throws MalformedRowException while no record has had the fields for key and time */
+    @SuppressWarnings("ReferenceEquality")
     RecordShape shape(Schema ofRecord) throws MalformedRowException {
         if (shape == null || shape.valueSchema() != ofRecord) {
             try {

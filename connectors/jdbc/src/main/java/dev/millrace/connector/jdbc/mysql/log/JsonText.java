@@ -136,7 +136,7 @@ final class JsonText {
         return digits.toPlainString() + (digits.scale() > 0 ? "" : ".0");
     }
 
-    /** Java 17 writes some numbers with more digits than they need. A power of two stands for more numbers above it than below. */
+    /** Java writes at least two digits, as in 4.9E-324. A power of two stands for more numbers above it than below. */
     private static BigDecimal shortest(double number) {
         BigDecimal exact = new BigDecimal(number);
         for (int digits = Math.abs(number) < Double.MIN_NORMAL ? 1 : 15; ; digits++) {

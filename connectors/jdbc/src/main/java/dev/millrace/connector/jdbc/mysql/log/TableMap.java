@@ -49,6 +49,7 @@ record TableMap(long id, TableName table, Bytes definition) {
     }
 
     /** Returns the forms of all columns; none if one is not known. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<Format> formats() {
         Bytes in = definition.ahead(0);
         Bytes types = in.slice(in.packed());
@@ -84,23 +85,22 @@ record TableMap(long id, TableName table, Bytes definition) {
             type = ColumnType.byCode(low | 0x30);
             detail = high | ((~low & 0x30) << 4);
         }
-        int size =
-                switch (type) {
-                    case TINY, YEAR -> 1;
-                    case SHORT -> 2;
-                    case INT24, DATE -> 3;
-                    case LONG, FLOAT -> 4;
-                    case LONGLONG, DOUBLE -> 8;
-                    case NEWDECIMAL -> decimalBytes(low - high) + decimalBytes(high);
-                    case BIT -> high + (low + 7) / 8;
-                    case TIME_V2 -> 3 + (detail + 1) / 2;
-                    case TIMESTAMP_V2 -> 4 + (detail + 1) / 2;
-                    case DATETIME_V2 -> 5 + (detail + 1) / 2;
-                    case ENUM, SET -> detail;
-                    case STRING, VARCHAR -> detail < 256 ? -1 : -2;
-                    case BLOB, JSON, GEOMETRY, VECTOR -> -detail;
-                    default -> 0;
-                };
+        int size = switch (type) {
+            case TINY, YEAR -> 1;
+            case SHORT -> 2;
+            case INT24, DATE -> 3;
+            case LONG, FLOAT -> 4;
+            case LONGLONG, DOUBLE -> 8;
+            case NEWDECIMAL -> decimalBytes(low - high) + decimalBytes(high);
+            case BIT -> high + (low + 7) / 8;
+            case TIME_V2 -> 3 + (detail + 1) / 2;
+            case TIMESTAMP_V2 -> 4 + (detail + 1) / 2;
+            case DATETIME_V2 -> 5 + (detail + 1) / 2;
+            case ENUM, SET -> detail;
+            case STRING, VARCHAR -> detail < 256 ? -1 : -2;
+            case BLOB, JSON, GEOMETRY, VECTOR -> -detail;
+            default -> 0;
+        };
         return size == 0 ? null : new Format(type, size, detail);
     }
 

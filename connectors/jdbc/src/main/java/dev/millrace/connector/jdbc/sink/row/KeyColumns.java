@@ -66,6 +66,7 @@ final class KeyColumns {
     }
 
     /** Returns none if the primary key is not that of the record. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<Choice> byPrimaryKey(SinkRecord record, Catalog.Table table) {
         List<String> primaryKey = tables.orderedPrimaryKey(table);
         List<KeyPart> parts = KeyPart.of(record.key());

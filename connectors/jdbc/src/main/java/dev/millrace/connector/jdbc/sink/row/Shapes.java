@@ -162,6 +162,7 @@ final class Shapes {
         return found.isEmpty() || found.size() < primaryKey.size() ? List.copyOf(names) : found;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<Input> recordKey(SinkRecord record, TableName table, Map<String, Input> value) throws RowException {
         List<String> names = rules.primaryKey().fields();
         Object key = record.key();
@@ -270,12 +271,11 @@ final class Shapes {
     /** Adds {@link NearestType} to a query's key and a source's JSON. In the topic, it would change bytes that identify a row. */
     private static Schema typeOf(Field field, Schema struct) throws RowException {
         try {
-            boolean wantsNearest =
-                    switch (ConnectTypes.valueType(field.schema())) {
-                        case DURATION, INTERVAL, UUID -> ResultKey.NAME.equals(struct.name());
-                        case JSON -> keepsJsonText(DefinedTable.in(struct), field.name());
-                        default -> false;
-                    };
+            boolean wantsNearest = switch (ConnectTypes.valueType(field.schema())) {
+                case DURATION, INTERVAL, UUID -> ResultKey.NAME.equals(struct.name());
+                case JSON -> keepsJsonText(DefinedTable.in(struct), field.name());
+                default -> false;
+            };
             return wantsNearest ? NearestType.mark(field.schema()) : field.schema();
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());

@@ -48,6 +48,7 @@ record Suspension(Statements statements, TableNotes notes) {
     }
 
     /** Drops the foreign keys to a table for good, and returns their names. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<String> removeKeysTo(TableName table) {
         TableNote parent = noteOf(table);
         if (parent == null) {

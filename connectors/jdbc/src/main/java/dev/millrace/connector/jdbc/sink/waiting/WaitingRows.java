@@ -135,6 +135,7 @@ public final class WaitingRows implements AutoCloseable {
     }
 
     /** Returns the partitions that have no memory for more rows. One stays so until it is down to half of its part. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public Set<TopicPartition> full() {
         if (own.isEmpty()) {
             return Set.of();

@@ -48,6 +48,7 @@ public final class PathList {
     }
 
     /** A pattern for each alternative in braces, as a shell makes them before it looks at any file. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static List<String> alternatives(String pattern) {
         int open = pattern.indexOf('{');
         int close = open < 0 ? -1 : closing(pattern, open);
