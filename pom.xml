@@ -93,11 +93,11 @@
     <micrometer.version>1.18.1</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.9</re2j.version>
-    <!-- Not 2.5.250 to 2.5.252: a killed process loses commits that were written into a gap of the file, as the file's header
-         names the chunk before the last one. DatabaseTest shows it. -->
+    <!-- Run DatabaseTest after an update: in 2.5.250 to 2.5.252, a killed process lost commits. -->
     <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <mariadb-java-client.version>4.0.0</mariadb-java-client.version>
+    <!-- Release 4 demands verified TLS unless a URL says otherwise, and lacks the login with AWS IAM. Stored URLs rely on both. -->
+    <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
     <mysql-binlog.version>0.42.1</mysql-binlog.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <jdbi.version>3.56.0</jdbi.version>
