@@ -43,6 +43,10 @@ final class Keywords {
 
     /** Returns Calcite's number for a keyword or a sign. The grammar has no place for that of an unknown one. */
     static int kindOf(String word) {
+        if (word.equals("except")) {
+            // The grammar's synonym. Behind a selected value, it takes EXCEPT for a list of columns to leave out.
+            return SqlParserImplConstants.SET_MINUS;
+        }
         return KINDS.getOrDefault('"' + word + '"', SqlParserImplConstants.BEL);
     }
 }
