@@ -280,4 +280,15 @@ class PostgresSinkTest extends SinkSuite {
                 .asString()
                 .contains("was truncated, replaced or altered in the target");
     }
+
+    @Test
+    void doubts_a_table_whose_trigger_leaves_a_row_out() {
+        assertThat(
+                        warningsAfterPause(
+                                "CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'",
+                                "CREATE TRIGGER frozen BEFORE INSERT ON orders FOR EACH ROW WHEN (new.id = 3) EXECUTE FUNCTION skip()"))
+                .singleElement()
+                .asString()
+                .contains("has a trigger or rule that leaves rows out");
+    }
 }

@@ -98,4 +98,14 @@ class SqliteSinkTest extends SinkSuite {
                 .asString()
                 .contains("has more digits than SQLite keeps of a number");
     }
+
+    @Test
+    void doubts_a_table_whose_trigger_leaves_a_row_out() {
+        assertThat(
+                        warningsAfterPause(
+                                "CREATE TRIGGER frozen BEFORE INSERT ON orders WHEN new.id = 3 BEGIN SELECT raise(IGNORE); END"))
+                .singleElement()
+                .asString()
+                .contains("has a trigger or rule that leaves rows out");
+    }
 }

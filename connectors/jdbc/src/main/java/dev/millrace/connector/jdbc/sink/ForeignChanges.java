@@ -8,36 +8,56 @@ import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Reports the tables that someone else has changed in the target. Task's thread only.
- *
- * @param hasAllRows whether the table of a topic must have all its rows. Users may delete the old rows of other tables
- * @param onAltered has the sink read its tables' columns again
- */
-record ForeignChanges(Database database, DescribedTables described, Predicate<String> hasAllRows, Runnable onAltered) {
+/** Reports the tables that someone else has changed in the target. Task's thread only. */
+final class ForeignChanges {
+
+    private final Database database;
+    private final DescribedTables described;
+    private final SinkWriter writer;
+    private final Predicate<String> hasAllRows;
+
+    /** A trigger may move each row to another table, as for partitions, so its table is doubted only once. */
+    private final Set<TableName> doubtedForTrigger = new HashSet<>();
+
+    /** @param hasAllRows whether the table of a topic must have all its rows. Users may delete the old rows of other tables */
+    ForeignChanges(Database database, DescribedTables described, SinkWriter writer, Predicate<String> hasAllRows) {
+        this.database = database;
+        this.described = described;
+        this.writer = writer;
+        this.hasAllRows = hasAllRows;
+    }
 
     /** Compares a table with the sink's last look at it. */
     void check(TableName table, Set<String> topics, Count before, Count now) {
         boolean isAltered = described.stamps().renew(table);
         if (isAltered) {
-            onAltered.run();
+            writer.forget();
         }
         boolean hasLostAll = before.rows() > 0 && now.rows() <= 0 && now.version() == before.version();
         if (hasLostAll && reportLoss(table, topics, now.rows() == 0)) {
             return;
         }
-        if (isAltered || (before.hasLostRowsBy(now) && !described.growth().isShared(table))) {
-            topics.stream()
-                    .filter(hasAllRows)
-                    .forEach(topic -> Code.UNVERIFIED.warn(
-                            "Table {} {} in the target; {} compares it with its source.",
-                            Term.table(topic).as(table.toString()),
-                            isAltered ? "was truncated, replaced or altered" : "has lost rows",
-                            Term.VERIFY));
+        if (isAltered) {
+            doubt(table, topics, "was truncated, replaced or altered");
+        } else if (before.hasLostRowsBy(now) && !described.growth().isShared(table)) {
+            doubt(table, topics, "has lost rows");
+        } else if (writer.parts().transactions().hasIgnoredRows(table) && doubtedForTrigger.add(table)) {
+            doubt(table, topics, "has a trigger or rule that leaves rows out");
         }
+    }
+
+    private void doubt(TableName table, Set<String> topics, String reason) {
+        topics.stream()
+                .filter(hasAllRows)
+                .forEach(topic -> Code.UNVERIFIED.warn(
+                        "Table {} {} in the target; {} compares it with its source.",
+                        Term.table(topic).as(table.toString()),
+                        reason,
+                        Term.VERIFY));
     }
 
     /** Returns whether it has reported the table. One without a key may be a queue that its reader empties. */

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class RowStatements {
 
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
+    private final Set<TableName> ignoring = ConcurrentHashMap.newKeySet();
     private final int batchSize;
     private final Database database;
     private final BulkWriter bulk;
@@ -204,6 +206,11 @@ final class RowStatements {
                 : List.of();
     }
 
+    /** Returns whether a table has left out a row without an error, as its trigger may. Bulk statements don't tell. Any thread. */
+    boolean hasIgnoredRows(TableName table) {
+        return ignoring.contains(table);
+    }
+
     /** Returns the statement that has just failed, or null. */
     @Nullable
     Sent takeFailed() {
@@ -245,8 +252,15 @@ final class RowStatements {
         List<TableColumn> columns = target.columns();
         int[] all = IntStream.range(0, columns.size()).toArray();
         switch (first.action()) {
-            case INSERT -> statements.batch(dialect.insertRow(target.table(), columns), all, rows);
-            case UPSERT -> statements.batch(upsert(target), all, rows);
+            case INSERT, UPSERT -> {
+                boolean inserts = first.action() == SinkRow.Action.INSERT;
+                String sql = inserts ? dialect.insertRow(target.table(), columns) : upsert(target);
+                // An upsert that has nothing to update leaves a present row alone.
+                if (!statements.batch(sql, all, rows)
+                        && (inserts || !target.otherColumns().stream().allMatch(TableColumn::identity))) {
+                    ignoring.add(target.table());
+                }
+            }
             case UPDATE -> {
                 var search = KeySearch.byUniqueKey(statements, target);
                 if (first.unavailable() != null

@@ -113,7 +113,7 @@ public final class Sink implements TableWriter {
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config);
         this.steps = new StepWriter(writer.parts(), config, host);
-        var changes = new ForeignChanges(database, described, this::hasAllRows, writer::forget);
+        var changes = new ForeignChanges(database, described, writer, this::hasAllRows);
         this.reports = stored == null
                 ? null
                 : new TableReports(

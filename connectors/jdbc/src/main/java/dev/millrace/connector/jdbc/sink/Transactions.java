@@ -100,6 +100,11 @@ final class Transactions {
         });
     }
 
+    /** See {@link RowStatements#hasIgnoredRows}. */
+    boolean hasIgnoredRows(TableName table) {
+        return statements.hasIgnoredRows(table);
+    }
+
     /** See {@link RowStatements#setNetted}. */
     void setNetted(boolean isNetted) {
         statements.setNetted(isNetted);

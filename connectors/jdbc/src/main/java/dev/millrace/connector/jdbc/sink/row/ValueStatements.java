@@ -12,12 +12,13 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Runs the statements whose parameters are values of rows. Those are ready for the driver, and Jdbi would look up a converter for each one. */
 public record ValueStatements(Connection connection, Dialect dialect) {
 
-    /** Runs a statement for each row, with these columns as its parameters. */
-    public void batch(String sql, int[] columns, List<SinkRow> rows) throws SQLException {
+    /** Runs a statement for each row, with these columns as its parameters. Returns false if the driver reports that one has changed no row. */
+    public boolean batch(String sql, int[] columns, List<SinkRow> rows) throws SQLException {
         SqlTypes types = dialect.types();
         try (PreparedStatement batch = connection.prepareStatement(sql)) {
             for (SinkRow row : rows) {
@@ -26,7 +27,7 @@ public record ValueStatements(Connection connection, Dialect dialect) {
                 }
                 batch.addBatch();
             }
-            batch.executeBatch();
+            return IntStream.of(batch.executeBatch()).noneMatch(count -> count == 0);
         }
     }
 
