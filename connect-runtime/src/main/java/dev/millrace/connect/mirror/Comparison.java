@@ -1,5 +1,7 @@
 package dev.millrace.connect.mirror;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -116,6 +118,12 @@ public final class Comparison {
         if (block == snapshot.blockCount()) {
             if (ignoresTopic) {
                 return this::compare;
+            }
+            if (topic.hasLostRecords(snapshot.topic())) {
+                Code.LOST_RECORDS.warn(
+                        "Topic {} has lost its first records, so this mirror can't tell which of their rows are deleted by now;"
+                                + " remove a retention of the topic's own, and reload the mirror",
+                        Term.table(snapshot.topic()));
             }
             return addRecords(new TopicScan(topic, snapshot.topic()));
         }

@@ -43,6 +43,11 @@ final class Topic implements TopicReader {
     }
 
     @Override
+    public boolean hasLostRecords(String name) {
+        return false;
+    }
+
+    @Override
     public List<Long> ends(String name) {
         return List.of(end, end, end);
     }

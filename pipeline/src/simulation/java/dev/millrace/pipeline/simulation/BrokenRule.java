@@ -132,6 +132,7 @@ enum BrokenRule {
             "connect.worker.supervision.ActivityTracker",
             "isSuspended ? written.clear() : sourceTimes",
             "sourceTimes"),
+    COMPARES_WITH_LOST_RECORDS(HEALING, "connect.mirror.Comparison", "topic.hasLostRecords(snapshot.topic())", "false"),
     CALLS_TORN_JOIN_CURRENT(TRUE_VERDICTS, "pipeline.verdict.Upstream", "cause = torn(cause, compared);", ""),
     IGNORES_MIRROR_WITHOUT_TABLES(
             TRUE_VERDICTS,

@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.client;
 import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.mirror.TopicReader;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +27,20 @@ public final class MirrorTopics implements TopicReader {
 
     @Override
     public List<Long> ends(String topic) {
-        var found = cluster.describe(topic, UnknownTopicOrPartitionException.class);
-        return cluster.ends(ClusterAdmin.partitionsOf(found.stream().toList())).entrySet().stream()
+        return cluster.ends(partitionsOf(topic)).entrySet().stream()
                 .sorted(Comparator.comparingInt(end -> end.getKey().partition()))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    @Override
+    public boolean hasLostRecords(String topic) {
+        return cluster.starts(partitionsOf(topic)).values().stream().anyMatch(start -> start > 0);
+    }
+
+    private Collection<TopicPartition> partitionsOf(String topic) {
+        return ClusterAdmin.partitionsOf(cluster.describe(topic, UnknownTopicOrPartitionException.class).stream()
+                .toList());
     }
 
     @Override
