@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -398,7 +400,10 @@ abstract class SinkSuite {
         task.put(List.of(order(0)));
         sink.database.begin();
         sink.database.execute("UPDATE millrace_sink_offsets SET next_offset = next_offset + 1");
-        assertThatThrownBy(() -> task.put(List.of(order(1)))).isInstanceOf(RetriableException.class);
+        assertThatThrownBy(() -> task.put(List.of(order(1))))
+                .isInstanceOf(RetriableException.class)
+                .extracting(error -> Problem.from(error).code())
+                .isEqualTo(Code.STALLED);
         sink.database.rollback();
         task.put(List.of(order(1)));
         assertThat(orders()).hasSize(2);

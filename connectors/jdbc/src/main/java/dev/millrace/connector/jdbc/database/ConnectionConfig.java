@@ -7,7 +7,6 @@ import dev.millrace.connector.jdbc.dialect.FileUrl;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.io.File;
 import java.sql.Connection;
@@ -143,7 +142,7 @@ public final class ConnectionConfig {
         } catch (ConnectException e) {
             SQLException failure = Database.cause(e);
             Problem problem = Problem.from(e);
-            boolean isLocked = shared != null && problem.code() == Code.UNREACHABLE;
+            boolean isLocked = shared != null && problem.code().isTransient();
             if (!mayBeMissing || failure == null || !(isLocked || dialect.isYetToBeCreated(failure, url()))) {
                 throw new SettingException(URL, problem);
             }

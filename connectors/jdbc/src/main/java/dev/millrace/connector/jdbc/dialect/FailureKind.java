@@ -7,8 +7,10 @@ import java.sql.SQLException;
 public enum FailureKind {
     /** The database has undone the transaction for the sake of another one, so it can run again at once. */
     CONFLICT,
-    /** The connection broke, a lock was not free, or the server is busy. */
+    /** The connection broke, or the server is busy. */
     TRANSIENT,
+    /** Another transaction has not released a lock in time. */
+    LOCKED,
     /** Another process holds the database's file. The next attempt uses a new connection. */
     LOCKED_FILE,
     DUPLICATE_KEY,
@@ -58,7 +60,7 @@ public enum FailureKind {
 
     /** Returns whether a retry may help. */
     public boolean isTransient() {
-        return this == CONFLICT || this == TRANSIENT || this == LOCKED_FILE;
+        return this == CONFLICT || this == TRANSIENT || this == LOCKED || this == LOCKED_FILE;
     }
 
     /** Returns whether only one record can't be written. */
@@ -77,6 +79,7 @@ public enum FailureKind {
             case WRONG_LOGIN, DENIED -> Code.ACCESS_DENIED;
             case MISSING_TABLE -> Code.MISSING_TABLE;
             case NO_UNIQUE_KEY -> Code.MISSING_KEY;
+            case LOCKED, LOCKED_FILE -> Code.STALLED;
             default -> isTransient() ? Code.UNREACHABLE : Code.OTHER;
         };
     }

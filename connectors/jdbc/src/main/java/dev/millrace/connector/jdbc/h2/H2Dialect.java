@@ -36,17 +36,18 @@ public final class H2Dialect implements Dialect {
     private static final int DATABASE_NOT_FOUND = 90146;
     private static final int ADMIN_RIGHTS_REQUIRED = 90040;
     private static final int NOT_ENOUGH_RIGHTS = 90096;
+    private static final int LOCK_TIMEOUT = 50200;
     private static final int PARENT_MISSING = 23506;
     private static final int NO_TABLES_AT_ALL = 42104;
     private static final int URL_FORMAT = 90046;
     private static final int IMPLICIT_PATH = 90011;
     /**
-     * Lock timeout, concurrent update, broken connection, closed or closing database, failed input or output (a
+     * Concurrent update, broken connection, closed or closing database, failed input or output (a
      * full disk), and a file that is open elsewhere: after a crash, H2 takes the file for open until its lock file is some
      * seconds old.
      */
     private static final Set<Integer> TRANSIENT =
-            Set.of(50200, 90131, 90067, 90098, 90121, 90028, 90031, DATABASE_ALREADY_OPEN);
+            Set.of(90131, 90067, 90098, 90121, 90028, 90031, DATABASE_ALREADY_OPEN);
 
     private static final String PASSWORD = "PASSWORD";
 
@@ -228,6 +229,7 @@ public final class H2Dialect implements Dialect {
         int code = failure.getErrorCode();
         return switch (code) {
             case ADMIN_RIGHTS_REQUIRED, NOT_ENOUGH_RIGHTS -> FailureKind.DENIED;
+            case LOCK_TIMEOUT -> FailureKind.LOCKED;
             case PARENT_MISSING -> FailureKind.FOREIGN_KEY;
             case NO_TABLES_AT_ALL -> FailureKind.MISSING_TABLE;
             default -> TRANSIENT.contains(code) ? FailureKind.TRANSIENT : FailureKind.ofState(failure);

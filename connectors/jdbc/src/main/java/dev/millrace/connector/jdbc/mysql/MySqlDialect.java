@@ -57,12 +57,12 @@ public final class MySqlDialect implements Dialect {
             "trustcertificatekeystoreurl");
 
     /**
-     * Errors that may be over soon: locks, too many connections, a server that stops or is
+     * Errors that may be over soon: too many locks or connections, a server that stops or is
      * read-only, a full disk, a statement that was cancelled.
      */
     private static final Set<Integer> TRANSIENT = Set.of(
-            1021, 1040, 1041, 1053, 1114, 1203, 1205, 1206, 1226, 1290, 1317, 1412, 1614, 1836, 1927, 1969, 2006, 2013,
-            3024, 3101, 3572, 4031);
+            1021, 1040, 1041, 1053, 1114, 1203, 1206, 1226, 1290, 1317, 1412, 1614, 1836, 1927, 1969, 2006, 2013, 3024,
+            3101, 4031);
 
     /**
      * Errors outside the classes 22 and 23 that concern one record: a value that its column can't take, a row or packet
@@ -213,6 +213,7 @@ public final class MySqlDialect implements Dialect {
         }
         return switch (code) {
             case 1020, 1213 -> FailureKind.CONFLICT;
+            case 1205, 3572 -> FailureKind.LOCKED;
             // A missing right, a refused host, an expired password or a locked account.
             case 1044, 1130, 1142, 1143, 1227, 1698, 1820, 1862, 3118, 4151 -> FailureKind.DENIED;
             case 1062 -> FailureKind.DUPLICATE_KEY;

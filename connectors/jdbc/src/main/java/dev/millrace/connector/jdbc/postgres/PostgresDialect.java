@@ -182,9 +182,9 @@ public final class PostgresDialect implements Dialect {
             return FailureKind.TRANSIENT; // Too little disk, memory or connections, or failed input or output.
         }
         return switch (state) {
-            // A lock was not free, a statement was cancelled, or the server starts, stops or is a replica.
-            case "55P03", "55006", "57014", "57P01", "57P02", "57P03", "57P05", "25006", "25P03" ->
-                FailureKind.TRANSIENT;
+            case "55P03" -> FailureKind.LOCKED;
+            // An object is in use, a statement was cancelled, or the server starts, stops or is a replica.
+            case "55006", "57014", "57P01", "57P02", "57P03", "57P05", "25006", "25P03" -> FailureKind.TRANSIENT;
             // A value of another type or too large for an index, a trigger, a view, or one key twice in an upsert.
             case "42804", "42846", "54000", "P0001", "44000", "21000" -> FailureKind.ROW;
             // The driver reports a missing password as a failed connection, and PgBouncer does so for a wrong one.

@@ -392,7 +392,7 @@ public final class Sink implements TableWriter {
         // Another task may have ended the transaction that this one has waited for.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
         context.timeout(unlocked || waited ? 1 : config.retryBackoffMs());
-        return new RetriableException(reason, database.shown(failure));
+        return new RetriableException(reason, database.failed("", failure));
     }
 
     /** A standby may lack the table itself. */
