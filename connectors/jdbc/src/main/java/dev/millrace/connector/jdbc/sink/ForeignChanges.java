@@ -8,7 +8,6 @@ import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -19,9 +18,6 @@ final class ForeignChanges {
     private final DescribedTables described;
     private final SinkWriter writer;
     private final Predicate<String> hasAllRows;
-
-    /** A trigger may move each row to another table, as for partitions, so its table is doubted only once. */
-    private final Set<TableName> doubtedForTrigger = new HashSet<>();
 
     /** @param hasAllRows whether the table of a topic must have all its rows. Users may delete the old rows of other tables */
     ForeignChanges(Database database, DescribedTables described, SinkWriter writer, Predicate<String> hasAllRows) {
@@ -45,7 +41,7 @@ final class ForeignChanges {
             doubt(table, topics, "was truncated, replaced or altered");
         } else if (before.hasLostRowsBy(now) && !described.growth().isShared(table)) {
             doubt(table, topics, "has lost rows");
-        } else if (writer.parts().transactions().hasIgnoredRows(table) && doubtedForTrigger.add(table)) {
+        } else if (writer.takeIgnoredRows(table)) {
             doubt(table, topics, "has a trigger or rule that leaves rows out");
         }
     }
@@ -66,7 +62,7 @@ final class ForeignChanges {
         boolean isLoss = table == null || (isEmpty && new KeyIndexes(database).hasKey(table));
         if (isLoss) {
             topics.forEach(topic -> Code.NEEDS_REPAIR.warn(
-                    "Table {} was {} in the target; {} --repair writes its rows again.",
+                    "Table {} was {} in the target; if its source still has it, {} --repair writes its rows again.",
                     Term.table(topic).as(name.toString()),
                     table == null ? "dropped" : "emptied",
                     Term.VERIFY));

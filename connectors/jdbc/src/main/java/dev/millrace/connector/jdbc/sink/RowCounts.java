@@ -21,7 +21,10 @@ final class RowCounts {
 
     private static final MathContext ESTIMATE_DIGITS = new MathContext(2);
     private static final long ROUND_MS_MAX = 100;
+
+    /** Counting takes at most 2 % of a busy task's time, and far less of an idle one's: thousands of idle tables must not keep a core busy. */
     private static final int PAUSE_PER_WORK = 50;
+
     private static final int IDLE_PAUSE_PER_WORK = 400;
     private static final long PAUSE_MS_MAX = 20_000;
 

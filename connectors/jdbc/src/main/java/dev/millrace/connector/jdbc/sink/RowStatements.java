@@ -46,7 +46,10 @@ final class RowStatements {
 
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
-    private final Set<TableName> ignoring = ConcurrentHashMap.newKeySet();
+
+    /** The tables that have left out a row without an error, and whether that has been reported. */
+    private final Map<TableName, Boolean> ignoring = new ConcurrentHashMap<>();
+
     private final int batchSize;
     private final Database database;
     private final BulkWriter bulk;
@@ -206,9 +209,12 @@ final class RowStatements {
                 : List.of();
     }
 
-    /** Returns whether a table has left out a row without an error, as its trigger may. Bulk statements don't tell. Any thread. */
-    boolean hasIgnoredRows(TableName table) {
-        return ignoring.contains(table);
+    /**
+     * Returns whether a table has left out a row without an error, as its trigger may. A driver that joins several rows in one statement does not
+     * tell. It returns true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
+     */
+    boolean takeIgnoredRows(TableName table) {
+        return ignoring.replace(table, false, true);
     }
 
     /** Returns the statement that has just failed, or null. */
@@ -258,7 +264,7 @@ final class RowStatements {
                 // An upsert that has nothing to update leaves a present row alone.
                 if (!statements.batch(sql, all, rows)
                         && (inserts || !target.otherColumns().stream().allMatch(TableColumn::identity))) {
-                    ignoring.add(target.table());
+                    ignoring.putIfAbsent(target.table(), false);
                 }
             }
             case UPDATE -> {

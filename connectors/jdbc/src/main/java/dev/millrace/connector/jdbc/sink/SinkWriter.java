@@ -13,6 +13,7 @@ import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
@@ -287,6 +288,11 @@ final class SinkWriter {
         rows.forget();
         net.forget();
         waitingRowsAreStale = true;
+    }
+
+    /** See {@link RowStatements#takeIgnoredRows}. */
+    boolean takeIgnoredRows(TableName table) {
+        return transactions.takeIgnoredRows(table);
     }
 
     /** See {@link Transactions#takeFailedTable}. */

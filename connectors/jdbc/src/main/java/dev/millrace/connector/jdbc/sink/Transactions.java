@@ -100,9 +100,9 @@ final class Transactions {
         });
     }
 
-    /** See {@link RowStatements#hasIgnoredRows}. */
-    boolean hasIgnoredRows(TableName table) {
-        return statements.hasIgnoredRows(table);
+    /** See {@link RowStatements#takeIgnoredRows}. */
+    boolean takeIgnoredRows(TableName table) {
+        return statements.takeIgnoredRows(table);
     }
 
     /** See {@link RowStatements#setNetted}. */
