@@ -122,7 +122,7 @@ public final class Comparison {
             if (topic.hasLostRecords(snapshot.topic())) {
                 Code.LOST_RECORDS.warn(
                         "Topic {} has lost its first records, so this mirror can't tell which of their rows are deleted by now;"
-                                + " remove a retention of the topic's own, and reload the mirror",
+                                + " if the topic has a retention, remove it; then reload the mirror",
                         Term.table(snapshot.topic()));
             }
             return addRecords(new TopicScan(topic, snapshot.topic()));

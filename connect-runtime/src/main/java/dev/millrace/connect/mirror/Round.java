@@ -3,6 +3,7 @@ package dev.millrace.connect.mirror;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.SourceEvent.Read;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.producer.RecordBlock;
 import java.util.Collections;
 import java.util.HashSet;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -114,9 +114,9 @@ public final class Round {
             listener.accept(first);
         } else {
             if (row.key() == null && offsets.wasPlainSource() && !known.contains(row.topic())) {
-                throw new ConnectException(
-                        "The rows of " + row.topic()
-                                + " have no key, and were copied before their source was a mirror, so they would double; empty their targets, and start again from nothing (--fresh)");
+                throw Code.STALE_OFFSETS.error(
+                        "The rows of {} have no key, and were copied before their source was a mirror, so they would double; empty their targets, and {start-again}",
+                        row.topic());
             }
             table.snapshot.add(row);
             compared++;

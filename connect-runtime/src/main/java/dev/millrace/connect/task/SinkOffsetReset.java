@@ -100,8 +100,8 @@ final class SinkOffsetReset {
             if (next > read) {
                 requireLossAllowed();
                 Code.LOST_RECORDS.warn(
-                        "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink's target had them; remove"
-                                + " a retention of the topic's own, and reload their source",
+                        "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink's target had them;"
+                                + " if the topic has a retention, remove it; then reload their source",
                         number(next - read),
                         read,
                         next - 1,

@@ -24,7 +24,7 @@ final class LostTables {
         for (String topic : lost) {
             if (nowMs >= dueMs.computeIfAbsent(topic, first -> nowMs + graceMs)) {
                 throw Code.MISSING_TABLE.error(
-                        "The job reads table {}, which its source has dropped or renamed; restore that table, or change the job and apply the pipeline again",
+                        "The job reads table {}, which its source has dropped or renamed; restore that table, or change the job and apply the pipeline with --recompute",
                         Term.table(topic));
             }
         }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Words the findings of all parts as a report. */
 record Verdict(String name, List<Findings> parts) {
 
+    private static final String UNDONE =
+            "; its changes have no effect in the target: look there for a trigger, row-level security or another writer";
+
     boolean agree() {
         return parts.stream().allMatch(Findings::agree);
     }
@@ -59,7 +62,8 @@ record Verdict(String name, List<Findings> parts) {
                         null)
                 : report(
                         false,
-                        state() + " after the repair" + remedies(false),
+                        state() + " after the repair" + remedies(false)
+                                + (mendable() > 0 && refusals.isEmpty() ? UNDONE : ""),
                         Stream.concat(rows().stream(), refusals.stream()).toList(),
                         null);
     }

@@ -59,7 +59,7 @@ final class ReadOperator extends Operator {
                 return Rows.append(new Object[width], e.columns);
             }
             throw new UnfitValueException(e.getMessage()
-                    + ": change the query to the source's present columns, and apply the pipeline again");
+                    + ": change the query to the source's present columns, and apply the pipeline with --recompute");
         }
     }
 }

@@ -60,7 +60,7 @@ final class UpsertOperator extends StatefulOperator {
         ConsumerRecord<byte[], byte[]> record = context.origin().record();
         return new RecordFailedException(
                 (record == null ? "A table" : "Table " + record.topic()) + " has lost the columns " + columns
-                        + ", which the query reads; restore them in its source, or change the query and apply the pipeline again",
+                        + ", which the query reads; restore them in its source, or change the query and apply the pipeline with --recompute",
                 new LostColumnsException(columns));
     }
 }

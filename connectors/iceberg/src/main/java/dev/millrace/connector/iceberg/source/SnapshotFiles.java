@@ -69,7 +69,7 @@ final class SnapshotFiles {
                 if (changes.removedDataFiles().iterator().hasNext()
                         || changes.addedDeleteFiles().iterator().hasNext()) {
                     throw Code.STALE_OFFSETS.error(
-                            "rows of table {} were changed or deleted after its last reading; use {mirror:} to follow such changes, or --fresh to read it again",
+                            "rows of table {} were changed or deleted after its last reading; use {mirror:} to follow such changes, or {start-again}",
                             Term.table(name));
                 }
                 parts.addAll(
@@ -97,7 +97,7 @@ final class SnapshotFiles {
 
     private static RuntimeException lostSnapshot(String name) {
         return Code.STALE_OFFSETS.error(
-                "the snapshots of table {} since its last reading have expired, or the table was rolled back or replaced; use {mirror:} to compare it, or --fresh to read it again",
+                "the snapshots of table {} since its last reading have expired, or the table was rolled back or replaced; use {mirror:} to compare it, or {start-again}",
                 Term.table(name));
     }
 }

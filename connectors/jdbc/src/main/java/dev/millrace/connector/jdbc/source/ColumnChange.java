@@ -43,7 +43,7 @@ record ColumnChange(Term table, List<String> added, List<String> removed) {
         if (!mayRepeat) {
             Code.INCOMPLETE_TARGET.warn(
                     "The rows of {} that were read before lack their values of the new columns {}; for these, empty its"
-                            + " targets and start again from nothing (--fresh)",
+                            + " targets and {start-again}",
                     table,
                     columns);
             return stored;

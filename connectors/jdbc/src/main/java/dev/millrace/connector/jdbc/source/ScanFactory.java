@@ -241,7 +241,7 @@ final class ScanFactory {
         if (config.mode == SourceConfig.Mode.AUTO && !hasKeys && !offsets.hasOrderOf(offset)) {
             throw Code.STALE_OFFSETS.error(
                     "its rows have no key and were read with another cursor, so they would double; restore"
-                            + " {cursor.column.name}, or empty its targets and start again from nothing (--fresh)");
+                            + " {cursor.column.name}, or empty its targets and {start-again}");
         }
         return offsets.read(offset);
     }

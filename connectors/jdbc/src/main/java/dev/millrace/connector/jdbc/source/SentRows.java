@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.source.scan.ScannedRow;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -39,8 +40,9 @@ final class SentRows {
             return List.of();
         }
         if (!read.equals(sent)) {
-            throw new ConnectException("it has no key, and its first " + sent.count() + " rows have changed since their"
-                    + " interrupted read; empty its targets, and start again from nothing (--fresh)");
+            throw Code.STALE_OFFSETS.error(
+                    "it has no key, and its first {} rows have changed since their interrupted read; empty its targets, and {start-again}",
+                    sent.count());
         }
         List<ScannedRow> unsent = rows.subList(skipped, rows.size());
         add(unsent);

@@ -120,7 +120,7 @@ final class TableDiscovery {
         if (!finished.isEmpty()) {
             warn(Code.LEFT_OUT.of(
                     "Not read again, since an earlier run has copied all rows: {}; for later changes, make it a mirror, set"
-                            + " a cursor, or empty the targets and start again from nothing (--fresh)",
+                            + " a cursor, or empty the targets and {start-again}",
                     listed(finished)));
         }
     }

@@ -250,7 +250,7 @@ public final class DescribedTables {
                     && !ResultKey.isKeyOf(record)
                     && statements.hasRows(table.name())) {
                 Code.INCOMPLETE_TARGET.warn(
-                        "Table {} has no key, and rows from a copy with other settings; if these are the same rows, they double: empty it, and start again from nothing (--fresh).",
+                        "Table {} has no key, and rows from a copy with other settings; if these are the same rows, they double: empty it, and {start-again}.",
                         Term.table(from.topic()).as(table.name().toString()));
             }
             TableNote.Pending none = new TableNote.Pending("", List.of(), from.sequences(), List.of());

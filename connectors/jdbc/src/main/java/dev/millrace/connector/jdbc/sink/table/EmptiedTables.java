@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink.table;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -90,14 +91,16 @@ public final class EmptiedTables {
     private void report(TableNote note, String cause, boolean rewrites) {
         if (rewrites) {
             Code.INCOMPLETE_TARGET.warn(
-                    "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
+                    "Table {} was {}, and is written again from the records that its topic still has; {} --repair adds any others.",
                     statements.terms().of(note.name()),
-                    cause);
+                    cause,
+                    Term.VERIFY);
         } else {
             Code.INCOMPLETE_TARGET.warn(
-                    "Table {} was {}, and gets only new records; --fresh writes all rows again.",
+                    "Table {} was {}, and gets only new records; {} --repair writes all rows again.",
                     statements.terms().of(note.name()),
-                    cause);
+                    cause,
+                    Term.VERIFY);
         }
     }
 }
