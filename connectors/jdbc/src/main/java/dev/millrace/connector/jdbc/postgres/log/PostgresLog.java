@@ -98,6 +98,7 @@ public final class PostgresLog implements ChangeLog {
         for (int number = 2; !slot.claim(replication, owner); number++) {
             slot = new Slot(sql, first + "_" + number);
         }
+        Requirements.warnOfSlotInRenamedDatabase(new Slot(sql, first));
         session = new Session(
                 sql,
                 replication,

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.postgres.log;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.source.log.NoLogException;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -83,6 +84,17 @@ final class Requirements {
                         + ", which nobody reads now; if its mirror is gone, or was a run that you won't repeat, run: "
                         + Slot.removal(slot))
                 .toList();
+    }
+
+    /** A slot's first name has the hash of its database's name. So if it belongs to another database, that one was renamed. */
+    static void warnOfSlotInRenamedDatabase(Slot first) throws SQLException {
+        String database = first.otherDatabase();
+        if (!database.isEmpty()) {
+            Code.RETAINED_LOG.warn(
+                    "The server keeps its log for this mirror's former slot, whose database is now called {}; unless you rename it back, run there: {}",
+                    Printable.line(database),
+                    Slot.removal(first.name()));
+        }
     }
 
     /** A new slot waits for all transactions that have written. */

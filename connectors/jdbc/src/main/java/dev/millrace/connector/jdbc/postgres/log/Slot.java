@@ -22,9 +22,18 @@ record Slot(Queries sql, String name) {
         return NAME.matcher(text).matches();
     }
 
-    /** Takes the name for a connection for replication, unless another mirror has it. */
+    /** Returns the other database of the server to which a slot of this name belongs, or empty text. */
+    String otherDatabase() throws SQLException {
+        return sql.value(
+                "SELECT database FROM pg_replication_slots WHERE slot_name = ? AND database <> current_database()",
+                name);
+    }
+
+    /** Takes the name for a connection for replication, unless another mirror or database has it. */
     boolean claim(Queries replication, int owner) throws SQLException {
-        if (!vacate(owner) || !replication.holds("pg_try_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode())) {
+        if (!otherDatabase().isEmpty()
+                || !vacate(owner)
+                || !replication.holds("pg_try_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode())) {
             return false;
         }
         replication.run("SELECT pg_advisory_lock(?, ?)", OWNER_LOCKS, owner);

@@ -29,8 +29,7 @@ public record SlotOwner(String connector, String cluster) {
     /** Returns the stored name, unless that slot belongs to another database. */
     String slotName(Queries sql, Map<String, ?> position) throws SQLException {
         String stored = PostgresLog.storedSlot(position);
-        String isElsewhere = "? IN (SELECT slot_name FROM pg_replication_slots WHERE database <> current_database())";
-        return stored == null || sql.holds(isElsewhere, stored) ? firstName(sql) : stored;
+        return stored == null || !new Slot(sql, stored).otherDatabase().isEmpty() ? firstName(sql) : stored;
     }
 
     /** Returns the publication with the slot's name, or else the publication that another role has prepared for the pipeline's runs. */
