@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import dev.millrace.rows.contract.SourceEvent;
 import java.io.StringReader;
 import java.util.List;
@@ -70,6 +71,14 @@ class PostgresLogTest extends LogFixture {
                 .filter(record ->
                         record.topic() != null && record.sourcePartition().equals(Mirror.LOG))
                 .toList();
+    }
+
+    @Test
+    void a_parent_that_is_mirrored_without_the_rows_of_a_new_child_has_a_warning() {
+        after("create table kid (primary key (id)) inherits (t)");
+
+        assertThat(warnings.lines())
+                .anyMatch(line -> line.contains("public.t is mirrored without the rows of the tables that inherit"));
     }
 
     @Test
@@ -441,6 +450,21 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void a_table_that_may_not_be_read_is_waiting_and_not_gone() {
+        String owner = newRole("owner", "replication");
+        sql(
+                "alter table t owner to " + owner,
+                "grant create on database " + value("current_database()") + " to " + owner);
+        source.set("connection.url=" + urlOf(owner));
+        run();
+
+        sql("create table secret (id int primary key)");
+        source.readUntil(_ -> source.phases().size() == 2);
+
+        assertThat(source.phases().values()).containsExactlyInAnyOrder(Phase.FOLLOWING, Phase.WAITING);
+    }
+
+    @Test
     void a_text_in_a_wrong_encoding_holds_up_only_its_table_and_only_until_it_is_corrected() {
         sql("create database ascii encoding 'SQL_ASCII' template template0");
         url = url.replace(value("current_database()"), "ascii");
@@ -663,6 +687,27 @@ class PostgresLogTest extends LogFixture {
         run();
 
         assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + former));
+    }
+
+    @Test
+    void a_database_that_takes_the_name_of_the_mirrored_one_gets_a_slot_of_its_own() {
+        run();
+        stop();
+        String former = slot();
+        String name = value("current_database()");
+        database.close();
+        try (Handle admin = Jdbi.open(PostgresServer.newDatabase())) {
+            admin.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = ?", name);
+            admin.execute("alter database " + name + " rename to " + name + "_blue");
+            admin.execute("create database " + name + " template " + name + "_blue");
+        }
+        database = session();
+        sql("update t set v = 'b'");
+
+        assertThat(words(run())).contains("1=b");
+        assertThat(slot()).isEqualTo(former + "_2");
+        assertThat(warnings.lines())
+                .anyMatch(line -> line.contains(name + "_blue") && line.contains("slot('" + former + "')"));
     }
 
     @Test

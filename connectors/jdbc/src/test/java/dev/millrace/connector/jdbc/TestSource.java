@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.LogStatus;
 import dev.millrace.rows.contract.MirrorOffsetReader;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
@@ -156,6 +157,10 @@ final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoClo
 
     long remainingRecords() {
         return task.remainingRows();
+    }
+
+    Map<String, LogStatus.Phase> phases() {
+        return task.logStatus().phases();
     }
 
     long delayMs() {

@@ -124,6 +124,17 @@ final class Inheritance {
         return hasRowsOfChildren(table) && relations.repeatsKey(relation) ? relation.withoutKey() : relation;
     }
 
+    /** Returns a warning for each table that has fewer rows in a mirror than a query of the source finds in it. */
+    List<Problem> warningsOfQueries(TableTopics topics) {
+        return selected.stream()
+                .filter(this::hasOwnRowsOnly)
+                .map(table -> Code.LEFT_OUT.of(
+                        "Table {} is mirrored without the rows of the tables that inherit from it, and so a view over it lacks them;"
+                                + " add those tables to the view with UNION ALL, or mirror the parent alone",
+                        topics.term(table)))
+                .toList();
+    }
+
     /** Returns the warnings of rows that are out of reach in some of the tables. */
     List<Problem> warnings(List<QualifiedName> tables, TableTopics topics) {
         List<Problem> warnings = new ArrayList<>();

@@ -204,7 +204,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void follow() throws SQLException {
         tables.follow();
-        status.show(tables.all(), readings);
+        status.show(tables, readings);
     }
 
     private void requireComparisons(String reason) {
@@ -441,7 +441,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private void check() throws SQLException {
         long startMs = clock.millis();
         refresh();
-        status.show(tables.all(), readings);
+        status.show(tables, readings);
         long nowMs = clock.millis();
         checkAtMs = nowMs + Math.min(CHECK_PAUSE_MS_MAX, Math.max(CHECK_MS, CHECK_PAUSE_PER_WORK * (nowMs - startMs)));
     }
@@ -504,7 +504,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     @Override
     public void emit(SourceEvent event) throws SQLException {
-        status.show(tables.all(), readings);
+        status.show(tables, readings);
         List<SourceEvent> batch = takeBatch();
         batch.add(event);
         send(batch);

@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.rows.contract.LogStatus;
 import dev.millrace.rows.contract.LogStatus.Phase;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ final class MirrorStatus {
 
     final RemainingRows remaining = new RemainingRows();
     private volatile Map<String, Phase> phases = Map.of();
+    private volatile List<String> topics = List.of();
     volatile boolean isFollowing;
     volatile long retainedBytes = -1;
 
@@ -25,14 +25,18 @@ final class MirrorStatus {
     /** Whether the worker has other work, so that a poll should not wait. */
     volatile boolean workerIsBusy;
 
-    void show(Collection<MirroredTable> tables, Readings readings) {
+    /** A table that can't be read is shown as waiting, since a worker takes a table without a phase for a dropped one. */
+    void show(MirroredTables tables, Readings readings) {
         Map<String, Phase> shown = new LinkedHashMap<>();
-        tables.forEach(table -> shown.put(table.topic(), phase(table, readings.includes(table))));
+        tables.all().forEach(table -> shown.put(table.topic(), phase(table, readings.includes(table))));
+        topics = List.copyOf(shown.keySet());
+        tables.selectedTopics().forEach(topic -> shown.putIfAbsent(topic, Phase.WAITING));
         phases = shown;
     }
 
+    /** Returns the topics of the tables that can be read. */
     List<String> topics() {
-        return List.copyOf(phases.keySet());
+        return topics;
     }
 
     /** Returns null until the mirror follows its log. */

@@ -73,6 +73,11 @@ final class MirroredTables {
         return tables.values();
     }
 
+    /** Returns the topics of all selected tables, also of those that can't be read. */
+    Set<String> selectedTopics() {
+        return selectedTopics;
+    }
+
     @Nullable
     MirroredTable get(TableName name) {
         return tables.get(name);
@@ -133,6 +138,7 @@ final class MirroredTables {
         tables = describe(inheritance);
         sort();
         inheritance.warnings(inheritance.tables(), tableTopics).forEach(this::warn);
+        inheritance.warningsOfQueries(tableTopics).forEach(this::warn);
         isFirst = false;
         return true;
     }
