@@ -77,6 +77,7 @@ public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks)
     public static List<Problem> findings(RunningWorker worker, Set<String> parts) {
         return parts.stream()
                 .flatMap(part -> worker.storage().activities().findings(part).stream())
+                .filter(found -> found.code() != Code.UNVERIFIED)
                 .toList();
     }
 

@@ -102,7 +102,14 @@ final class Causes {
                         found.code(),
                         part + " may have missed rows or values; see millrace describe " + part);
             case UNVERIFIED ->
-                new Cause(Verdict.LOADING, part, null, part + " has yet to look for outdated rows in its target");
+                new Cause(
+                        Verdict.LOADING,
+                        part,
+                        null,
+                        part
+                                + (details.type() == ConnectorType.JOB
+                                        ? " has yet to compute it"
+                                        : " has yet to look for outdated rows in its target"));
             default -> new Cause(Verdict.INCOMPLETE, part, found.code(), found.toString());
         };
     }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ public final class CheckResults implements AutoCloseable {
     private record Row(
             String check, @Nullable Long failures, @Nullable String example) {}
 
+    private final List<String> checks;
     private final String topic;
     private final Deserializer<@Nullable Object[]> values;
     private final BoundedReader reader;
@@ -41,6 +43,7 @@ public final class CheckResults implements AutoCloseable {
                 .views()
                 .get(0)
                 .result();
+        this.checks = ChecksQuery.namesIn(connector);
         this.topic = result.topic();
         this.values = SqlJob.rowsOn(worker, job.config()).resultRows(result).deserializer();
         this.reader = worker.worker().committedReader();
@@ -56,7 +59,7 @@ public final class CheckResults implements AutoCloseable {
         }
     }
 
-    /** Reads the new records, and returns a problem for each check with rows.  */
+    /** Reads the new records, and returns a problem for each check with rows. */
     List<Problem> failures() {
         reader.follow(
                 reader.partitions(topic),
@@ -75,6 +78,18 @@ public final class CheckResults implements AutoCloseable {
             }
         }
         return List.copyOf(failed.values());
+    }
+
+    /** Returns a problem for each check whose number of rows the records so far lack. Such a check has not passed. */
+    List<Problem> pending() {
+        Set<String> counted = rows.values().stream()
+                .filter(row -> row.failures != null)
+                .map(Row::check)
+                .collect(Collectors.toSet());
+        return checks.stream()
+                .filter(check -> !counted.contains(check))
+                .map(check -> Code.UNVERIFIED.of("{} has no result yet", Term.table(ChecksQuery.title(check))))
+                .toList();
     }
 
     private @Nullable Row rowOf(ConsumerRecord<byte[], byte[]> record) {

@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the failed checks of this worker's connectors among their findings. One thread. */
+/** Keeps the checks of this worker's connectors among their findings, if they fail or have no result yet. One thread. */
 final class CheckWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CheckWatch.class);
 
@@ -42,6 +42,7 @@ final class CheckWatch implements AutoCloseable {
             if (!own.contains(plan)) {
                 Objects.requireNonNull(followed.remove(plan)).close();
                 activities.onFindings(plan.name(), Code.FAILED_CHECK, List.of());
+                activities.onFindings(plan.name(), Code.UNVERIFIED, List.of());
             }
         }
         own.forEach(this::look);
@@ -51,6 +52,7 @@ final class CheckWatch implements AutoCloseable {
         try {
             CheckResults results = followed.computeIfAbsent(plan, first -> new CheckResults(worker, plan.config()));
             activities.onFindings(plan.name(), Code.FAILED_CHECK, results.failures());
+            activities.onFindings(plan.name(), Code.UNVERIFIED, results.pending());
             failures.remove(plan.name());
         } catch (RuntimeException e) {
             if (failures.merge(plan.name(), 1, Integer::sum) == FAILURES_MAX) {

@@ -76,7 +76,8 @@ final class Upstream {
         if (compared != null) {
             cause = torn(cause, compared);
         }
-        boolean showsState = isLoaded || (isStopped && hasWrittenPosition);
+        // A table that lacks rows shows no state of its source, however far its sink has come.
+        boolean showsState = !has(Verdict.INCOMPLETE) && (isLoaded || (isStopped && hasWrittenPosition));
         return TableVerdict.of(
                 last.name(), table, cause, showsState ? asOf : null, last.rows().get(table));
     }
