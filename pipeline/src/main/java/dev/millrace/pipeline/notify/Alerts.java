@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.notify;
 
 import dev.millrace.pipeline.notify.Event.Kind;
+import dev.millrace.pipeline.verdict.Verdict;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +63,11 @@ final class Alerts {
                 stateSinceMs = nowMs;
             }
             sight = next;
-            onTables(next.impact() == null ? List.of() : next.impact().tables(), nowMs);
+            Impact impact = next.impact();
+            // An operation stops all tables of the part, which tells nothing about their rows.
+            if (impact == null || impact.code() != Code.SUSPENDED) {
+                onTables(impact == null ? List.of() : impact.tables(), nowMs);
+            }
             long backlog = next.state() == Sight.State.RESTING ? 0 : next.backlog();
             boolean hasLasted = backlog > 0 && firstBacklog > 0 && nowMs - backlogSinceMs >= LONG_MS;
             if (hasLasted || (backlog == 0) != (firstBacklog == 0)) {
@@ -85,13 +90,23 @@ final class Alerts {
         for (Map.Entry<String, Course> part : courses.entrySet()) {
             Event last = before.last()
                     .getOrDefault(part.getKey(), new Event(part.getKey(), Kind.RECOVERED, nowMs - RELAPSE_MS, 0));
-            Kind kind = kind(part.getValue(), last, nowMs);
+            Kind kind =
+                    mayBeCatchingUp(part.getValue(), before, nowMs) ? last.kind() : kind(part.getValue(), last, nowMs);
             if (kind != last.kind() || hasWorsened(part.getValue(), last, nowMs)) {
                 Impact impact = kind == Kind.FAILING ? part.getValue().sight.impact() : null;
                 after = after.with(new Event(part.getKey(), kind, nowMs, relapses(last, nowMs), impact));
             }
         }
         return after;
+    }
+
+    /** When a reported outage ends, the parts behind it get its old rows, and are the cause of stale tables for a moment. */
+    private static boolean mayBeCatchingUp(Course course, Outbox told, long nowMs) {
+        Impact impact = course.sight.impact();
+        return impact != null
+                && impact.verdict() == Verdict.BEHIND
+                && nowMs - course.stateSinceMs < BLOCKED_MS
+                && told.last().values().stream().anyMatch(event -> event.kind() == Kind.FAILING);
     }
 
     /** Many tables or checks share one part, so a trouble that lasts for weeks would hide the next. */

@@ -156,6 +156,39 @@ class AlertsTest {
     }
 
     @Test
+    void a_table_that_needs_a_repair_is_not_told_again_during_its_repairs() {
+        var due = new Sight(State.WORKING, 0).with(new Impact(Verdict.INCOMPLETE, Code.NEEDS_REPAIR, List.of("a"), 1));
+        var repair = new Sight(State.ABSENT, 0).with(new Impact(Verdict.STOPPED, Code.SUSPENDED, List.of("a", "b"), 2));
+
+        for (int repairs = 0; repairs < 2; repairs++) {
+            look(60, Map.of("sink", due));
+            look(5, Map.of("sink", repair));
+        }
+        look(60, Map.of("sink", due));
+
+        assertThat(outbox.unsent()).extracting(Event::kind).containsExactly(Event.Kind.FAILING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, mirror", "13, mirror sink"})
+    void a_part_behind_an_outage_gets_a_moment_to_catch_up(int seconds, String told) {
+        var working = new Sight(State.WORKING, 0);
+        var stale = working.with(new Impact(Verdict.BEHIND, Code.STALE, List.of("a"), 1));
+
+        look(1, Map.of("mirror", stale, "sink", working));
+        look(seconds, Map.of("mirror", working, "sink", stale));
+
+        assertThat(outbox.unsent()).extracting(Event::part).containsExactly(told.split(" "));
+    }
+
+    private void look(int seconds, Map<String, Sight> sights) {
+        for (int i = 0; i < seconds; i++, second++) {
+            alerts.onLook(sights, second * 1_000);
+            outbox = alerts.decide(outbox, second * 1_000);
+        }
+    }
+
+    @Test
     void a_worse_verdict_on_the_same_table_is_told() {
         Outbox posted = Outbox.EMPTY;
         long nowMs = 0;
