@@ -44,6 +44,11 @@ public final class Checksums implements RowSides {
         return new RowComparison(hashes, key -> balances[bucket(key)] != 0, files, keepsOtherColumns);
     }
 
+    /** Returns a comparison of all rows, in place of a first reading. */
+    public RowComparison comparisonOfAll(Supplier<Scratch> files, boolean keepsOtherColumns) {
+        return new RowComparison(hashes, _ -> true, files, keepsOtherColumns);
+    }
+
     private static int bucket(long key) {
         return (int) (key >>> (Long.SIZE - BUCKET_BITS));
     }

@@ -118,6 +118,13 @@ class TroublesIT {
                             "may keep rows of an earlier run",
                             true)),
             new Trouble(
+                    "byhand",
+                    NONE,
+                    "",
+                    p -> p.inTarget("UPDATE @_sales SET total = 0 WHERE country = 'NO'"),
+                    TroubledPipeline::followAdvice,
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "has found differences", true)),
+            new Trouble(
                     "negative",
                     NONE,
                     "checks: {refund: 'SELECT id, amount FROM orders WHERE amount < 0'}",
@@ -153,6 +160,17 @@ class TroublesIT {
                     p -> p.inSource(DIVISION_BY_ZERO),
                     p -> p.sell().millrace("dlq discard @-sales --yes", 0),
                     new Sign("@_sales", "incomplete", "@-sales", "DEAD_LETTERS", "set aside", true)),
+            new Trouble(
+                    "discarded",
+                    NONE,
+                    TOLERANT,
+                    p -> {
+                        p.inTarget(CAP).sell();
+                        await().until(() -> p.millrace("describe @", 0).contains("is set aside"));
+                        p.inTarget("DROP TRIGGER cap").millrace("dlq discard @-report --yes", 0);
+                    },
+                    TroubledPipeline::followAdvice,
+                    new Sign("@_sales", "incomplete", "@-report", "NEEDS_REPAIR", "has found differences", true)),
             new Trouble(
                     "edited",
                     NONE,
@@ -371,6 +389,33 @@ class TroublesIT {
         pipeline.inTarget("DROP TRIGGER cap").millrace("dlq replay @-report", 0);
 
         await().untilAsserted(() -> assertThat(series(pipeline)).anyMatch(line -> line.contains("NEEDS_REPAIR")));
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_failing_check_is_never_current_while_another_is_changed() throws IOException {
+        String checks =
+                "checks: {small: SELECT id FROM orders WHERE amount < 15, none: SELECT id FROM notes WHERE id > %d}";
+        TroubledPipeline pipeline = deploy("changed", NONE, checks.formatted(1));
+        Predicate<String> isFailing = line -> line.contains("check small\",verdict=\"failing");
+        await().until(() -> series(pipeline).stream().anyMatch(isFailing));
+        Path file = terminal.resolve("changed.yaml");
+        Files.writeString(file, Files.readString(file).replace(checks.formatted(1), checks.formatted(2)));
+
+        List<String> seen = new ArrayList<>();
+        try (Command apply = terminal.start("bin/millrace apply changed.yaml")) {
+            await().pollInterval(Duration.ofMillis(100)).until(() -> {
+                boolean isApplied = !apply.process().isAlive();
+                List<String> present = series(pipeline);
+                seen.addAll(present);
+                return isApplied
+                        && present.stream().anyMatch(isFailing)
+                        && present.stream().anyMatch(line -> line.contains("check none\",verdict=\"current"));
+            });
+            assertThat(apply.output(0)).contains("changed-checks");
+        }
+
+        assertThat(seen).noneMatch(line -> line.contains("check small\",verdict=\"current"));
     }
 
     @Test

@@ -125,8 +125,10 @@ enum BrokenRule {
     TRUSTS_RELOAD_AFTER_LOSS(
             TRUE_VERDICTS,
             "pipeline.operate.rewind.Doubts",
-            "update(connector, hasEnded, doubts)",
-            "update(connector, hasEnded, List.of())"),
+            "store(worker, connector, hasEnded, doubts)",
+            "store(worker, connector, hasEnded, List.of())"),
+    KEEPS_EDITED_TARGET_GREEN(TRUE_VERDICTS, "pipeline.operate.rewind.Sweeper", "scrubber.scrubIfDue();", ""),
+    SCRUBS_WITHOUT_LATEST_RECORDS(TRUE_VERDICTS, "pipeline.operate.verify.Scrub", "sink.readWritten();", ""),
     DATES_REPLACED_ROWS(
             TRUE_VERDICTS,
             "connect.worker.supervision.ActivityTracker",

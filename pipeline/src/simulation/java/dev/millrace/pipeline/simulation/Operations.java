@@ -20,6 +20,10 @@ final class Operations {
 
     private static final long PAUSE_MS_MAX = 45_000;
     private static final long ABSENCE_MS_MAX = 20_000;
+    private static final List<String> EDITS = List.of(
+            "UPDATE orders SET amount = -1 WHERE id = (SELECT min(id) FROM orders)",
+            "DELETE FROM orders WHERE id = (SELECT min(id) FROM orders)",
+            "INSERT INTO orders (id, region) VALUES (-1, 0)");
 
     private final World world;
     private final Timeline time;
@@ -121,6 +125,21 @@ final class Operations {
         world.log().expire(topic);
         world.excuses().onHarmMet();
         setState(reader, TargetState.RUNNING);
+    }
+
+    /** Edits, deletes or adds a row of the orders' copy by hand. A later change of that row in the source may mend it. */
+    void editTarget() throws SQLException {
+        while (world.target()
+                .query("SELECT 1 FROM sqlite_master WHERE name = 'orders'")
+                .isEmpty()) {
+            Scheduler.pause(ABSENCE_MS_MAX / 10);
+        }
+        Scheduler.pause(time.random().nextLong(ABSENCE_MS_MAX));
+        String edit = time.anyOf(EDITS);
+        world.events().tell("in the target: " + edit);
+        world.events().count("fault: a row of the target is edited");
+        world.excuses().onEditedTarget();
+        world.target().edit(edit);
     }
 
     private void setState(String part, TargetState state) throws InterruptedException {

@@ -106,7 +106,9 @@ public final class PipelineRun implements Function<Run, Outcome> {
     /** Returns what happens beside the traffic. A harm or a long delay comes alone, since any further fault would hide whether the verdicts notice it. */
     private static List<World.Work> drawTroubles(World world, Faults faults, Operations operations) {
         if (world.time().oneIn(RUNS_PER_HARM)) {
-            return List.of(world.time().oneIn(2) ? operations::beginAgain : operations::loseRecords);
+            return List.of(world.time()
+                    .anyOf(List.<World.Work>of(
+                            operations::beginAgain, operations::loseRecords, operations::editTarget)));
         }
         if (world.time().oneIn(RUNS_PER_LONG_DELAY)) {
             World.Work delay = world.time().oneIn(3) ? operations::pauseUntilStale : faults::delayUntilStale;

@@ -3,6 +3,7 @@ package dev.millrace.pipeline.operate.rewind;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
@@ -37,8 +38,12 @@ record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
         List<Problem> doubts = topics.stream()
                 .map(topic -> Code.UNVERIFIED.of("{} is written again, and may keep outdated rows", Term.table(topic)))
                 .toList();
+        store(worker, connector, hasEnded, doubts);
+    }
+
+    static void store(ConnectWorker worker, String connector, Predicate<Problem> hasEnded, List<Problem> found) {
         Futures.get(
-                new DueRepairs(worker.writable()).update(connector, hasEnded, doubts),
+                new DueRepairs(worker.writable()).update(connector, hasEnded, found),
                 "store the due repairs of " + connector);
     }
 
@@ -53,24 +58,23 @@ record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
             if (doubt.subject() != null) {
                 topics.add(doubt.subject().name());
             } else if (checksFormerRows) {
-                topics.addAll(topicsWithAllRows());
+                DeployedPipeline pipeline = DeployedPipeline.of(worker, connector);
+                topics.addAll(topicsWithAllRows(pipeline, pipeline.part(connector)));
             }
         }
         if (!open.isEmpty() && (topics.isEmpty() || new SinkProgress(context, connector).awaitWritten())) {
             List<Problem> due = topics.isEmpty() ? List.of() : DoubtCheck.run(context, connector, topics);
-            Futures.get(
-                    new DueRepairs(worker.writable()).update(connector, open::contains, due),
-                    "store the due repairs of " + connector);
+            store(worker, connector, open::contains, due);
         }
     }
 
     /** Returns the inputs from mirrors and queries. The target of any other input rightly keeps the rows that have left its source. */
-    private List<String> topicsWithAllRows() {
-        DeployedPipeline pipeline = DeployedPipeline.of(worker, connector);
-        return pipeline.part(connector).wiring().inputs().stream()
-                .filter(topic -> pipeline.all().stream()
-                        .anyMatch(part -> part.writes(topic)
-                                && (JobConfig.isQuery(part.config()) || Mirror.isEnabled(part.config()))))
+    static List<String> topicsWithAllRows(DeployedPipeline pipeline, DeployedPart sink) {
+        List<DeployedPart> writers = pipeline.all().stream()
+                .filter(part -> JobConfig.isQuery(part.config()) || Mirror.isEnabled(part.config()))
+                .toList();
+        return sink.wiring().inputs().stream()
+                .filter(topic -> writers.stream().anyMatch(part -> part.writes(topic)))
                 .toList();
     }
 }

@@ -21,14 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats the {@link Sweep} of each sink and settles its {@link Doubts}, on the first worker of a group. Rounds are frequent after a start, a rollout or a mirror's load. They are
- * rare at other times, also during a load, which a sink commits only at its end.
+ * Looks after the targets of sinks, on the first worker of a group: it repeats each sink's {@link Sweep}, settles its {@link Doubts}, and runs the
+ * {@link Scrubber}. Sweeps are frequent after a start, a rollout or a mirror's load. They are rare at other times, also during a load, which a sink
+ * commits only at its end.
  */
 public final class Sweeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
     private static final long TICK_MS = 3_000;
     private static final int TICKS_AFTER_CHANGE = 20;
+
+    /** A sweep reads the key logs of all tables, which must not keep a server with thousands of idle tables busy. */
     private static final int TICKS_PER_ROUND_MAX = 100;
 
     private record Context(ConnectWorker worker, boolean isLive, CountDownLatch closed) implements OperationContext {
@@ -79,6 +82,7 @@ public final class Sweeper implements AutoCloseable {
         long changedTick = 0;
         try {
             RunningWorker running = worker.worker();
+            var scrubber = new Scrubber(new Context(worker, true, closed), out);
             for (long tick = 1; !closed.await(TICK_MS, TimeUnit.MILLISECONDS); tick++) {
                 long latest = running.storage().plan().image().version();
                 boolean isLoading = isAnyMirrorLoading(running);
@@ -89,6 +93,9 @@ public final class Sweeper implements AutoCloseable {
                 if (running.isFirst()
                         && (followsChange || (!isLoading && hasDoubts()) || tick % TICKS_PER_ROUND_MAX == 0)) {
                     round(true);
+                }
+                if (running.isFirst() && !isLoading) {
+                    scrubber.scrubIfDue();
                 }
             }
         } catch (InterruptedException e) {
@@ -151,11 +158,12 @@ public final class Sweeper implements AutoCloseable {
             return;
         }
         Doubts doubts = Doubts.of(worker, name);
-        String deletes = worker.config(name).get(FormerRows.SETTING);
-        Sweep.Result result =
-                Boolean.parseBoolean(deletes) ? new Sweep(context, name, out).run() : Sweep.Result.NO_ROWS;
+        Map<String, String> config = worker.config(name);
+        Sweep.Result result = Boolean.parseBoolean(config.get(FormerRows.SETTING))
+                ? new Sweep(context, name, out).run()
+                : Sweep.Result.NO_ROWS;
         if (result != Sweep.Result.TOO_EARLY && context.isLive()) {
-            doubts.settle(context, result == Sweep.Result.NO_ROWS && !"false".equalsIgnoreCase(deletes));
+            doubts.settle(context, result == Sweep.Result.NO_ROWS && !FormerRows.areKept(config));
         }
     }
 

@@ -31,8 +31,7 @@ public final class DoubtCheck {
                         .toList();
             }
             return topics.stream()
-                    .filter(topic -> sink.tablesByTopic.getOrDefault(topic, Set.of()).stream()
-                            .anyMatch(sink.findings::differs))
+                    .filter(sink::differs)
                     .map(topic -> RepairMarks.differenceIn(topic, RepairMarks.repairOf(connector)))
                     .toList();
         } catch (Pulse.CancelledException e) {

@@ -138,7 +138,7 @@ final class Inputs {
     }
 
     /** Returns whether the topic has its first records. */
-    private boolean readTopic(SinkCheck sink, String topic, SinkCheck.Rows rows) {
+    boolean readTopic(SinkCheck sink, String topic, SinkCheck.Rows rows) {
         pulse.step("reading topic " + topic);
         Map<ByteBuffer, DataException> bad = new HashMap<>();
         Set<String> histories = new HashSet<>();

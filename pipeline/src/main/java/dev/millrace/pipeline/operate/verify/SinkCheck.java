@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -65,15 +66,28 @@ final class SinkCheck implements AutoCloseable {
     private final Map<TopicPartition, Long> nextChanges = new HashMap<>();
     private final RunningWorker worker;
     private final List<String> wantedTables;
+    private final Predicate<String> isRead;
     private @Nullable OpenSink sink;
     private @Nullable SinkTopics topics;
     private @Nullable RowComparison comparison;
 
     SinkCheck(RunningWorker worker, DeployedPart part, List<String> wantedTables) {
+        this(worker, part, wantedTables, part::reads);
+    }
+
+    private SinkCheck(RunningWorker worker, DeployedPart part, List<String> wantedTables, Predicate<String> isRead) {
         this.worker = worker;
+        this.isRead = isRead;
         this.part = part;
         this.wantedTables = wantedTables;
         this.findings = new Findings(part);
+    }
+
+    /** Returns the check of a sink against some of its topics, in place of their sources. */
+    static SinkCheck ofTopics(RunningWorker worker, DeployedPart part, Set<String> topics) {
+        var check = new SinkCheck(worker, part, List.of(), topics::contains);
+        check.fromTopics.addAll(topics);
+        return check;
     }
 
     /** Opens the target for a reading. Its tables may have changed since the last. */
@@ -108,7 +122,7 @@ final class SinkCheck implements AutoCloseable {
 
     SinkTopics topics() {
         if (topics == null) {
-            topics = new SinkTopics(sink().newReader(), part::reads);
+            topics = new SinkTopics(sink().newReader(), isRead);
         }
         return topics;
     }
@@ -120,6 +134,17 @@ final class SinkCheck implements AutoCloseable {
     void beginComparison(Path folder) {
         comparison = checksums.comparison(
                 () -> new ScratchFile(folder), sink().target().keepsOtherColumns());
+    }
+
+    /** Begins a comparison that needs no checksums of a first reading. */
+    void beginComparisonOfAll(Path folder) {
+        comparison = checksums.comparisonOfAll(
+                () -> new ScratchFile(folder), sink().target().keepsOtherColumns());
+    }
+
+    /** Returns whether a table with the rows of a topic has differences. */
+    boolean differs(String topic) {
+        return tablesByTopic.getOrDefault(topic, Set.of()).stream().anyMatch(findings::differs);
     }
 
     boolean hasDifferences() {

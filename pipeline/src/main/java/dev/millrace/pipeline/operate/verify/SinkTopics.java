@@ -35,6 +35,11 @@ final class SinkTopics implements AutoCloseable {
         marks.putAll(reader.ends(partitions().stream().filter(chosen).toList()));
     }
 
+    /** Lets the records from these offsets on count as new, and all records of a partition without one. */
+    void markAt(Map<TopicPartition, Long> offsets) {
+        partitions().forEach(partition -> marks.put(partition, offsets.getOrDefault(partition, 0L)));
+    }
+
     boolean isNew(ConsumerRecord<?, ?> record) {
         return !marks.isEmpty() && !isBefore(marks, record);
     }

@@ -4,6 +4,7 @@ import dev.millrace.pipeline.simulation.Layout;
 import dev.millrace.pipeline.simulation.View;
 import dev.millrace.pipeline.simulation.database.Workload;
 import dev.millrace.pipeline.simulation.events.Events;
+import dev.millrace.pipeline.simulation.result.Invariant;
 import dev.millrace.pipeline.simulation.thread.Scheduler;
 import java.util.regex.Pattern;
 
@@ -15,13 +16,17 @@ public final class Excuses {
             Pattern.compile("(?i)readers (of the target )?may see|can't be replaced in one transaction");
 
     private static final String HELD_BACK = "stays behind the others";
+    private static final String SCRUB_DIFFERS = "other rows in its target than the sink has written";
     private static final long PUBLISHING_MS = 2_000;
+
+    /** The manual says that small tables are scrubbed about every 30 seconds. */
+    private static final long SCRUB_MS = 45_000;
 
     private final Events events;
     private final Layout layout;
     private boolean isSplit;
     private boolean isHarmed;
-    private long harmMetMs;
+    private long harmKnownMs;
     private boolean hasHaltedJob;
     private boolean hasOutdatedPlan;
     private boolean isRecomputed;
@@ -38,6 +43,12 @@ public final class Excuses {
         if (!isSplit && SPLITS.matcher(line).find()) {
             isSplit = true;
             events.count("excused: a step is split with a warning");
+        }
+        if (line.contains(SCRUB_DIFFERS)) {
+            events.count("scrub: finds a difference");
+            if (!isHarmed) {
+                Scheduler.fail(Invariant.TRUE_VERDICTS.violation("A scrub doubts an unharmed table: " + line));
+            }
         }
         if (!hasHaltedJob && line.contains(HELD_BACK)) {
             hasHaltedJob = true;
@@ -57,11 +68,17 @@ public final class Excuses {
 
     /** Notes that a part starts, which finds the harm. Its worker takes a moment to publish that. */
     public void onHarmMet() {
-        harmMetMs = Scheduler.time().nowMs();
+        harmKnownMs = Scheduler.time().nowMs() + PUBLISHING_MS;
+    }
+
+    /** Notes a change of a row in the target. Only the next scrub finds it. */
+    public void onEditedTarget() {
+        isHarmed = true;
+        harmKnownMs = Scheduler.time().nowMs() + SCRUB_MS;
     }
 
     boolean mayHarmBeUnpublished() {
-        return Scheduler.time().nowMs() - harmMetMs < PUBLISHING_MS;
+        return Scheduler.time().nowMs() < harmKnownMs;
     }
 
     boolean isHarmed() {

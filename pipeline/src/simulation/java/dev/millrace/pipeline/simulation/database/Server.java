@@ -76,6 +76,13 @@ public final class Server implements AutoCloseable {
         }
     }
 
+    /** Changes rows as an administrator would, between the transactions of the clients. */
+    public void edit(String sql) throws SQLException {
+        Scheduler.await(() -> writer == null, Scheduler.FOREVER);
+        execute(sql);
+        onCommit.run();
+    }
+
     /** Returns the committed rows of a query. */
     public List<Map<String, Object>> query(String sql) throws SQLException {
         List<Map<String, Object>> rows = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect.verify;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that a sink has written to one table from an earlier topic, or from records that its topic has lost. One thread. */
@@ -7,6 +8,11 @@ public interface FormerRows {
 
     /** The setting with which a sink keeps track of its rows. */
     String SETTING = "delete.former.rows";
+
+    /** Returns whether the user has chosen to keep the rows that a sink's topics lack. */
+    static boolean areKept(Map<String, String> sinkConfig) {
+        return "false".equalsIgnoreCase(sinkConfig.get(SETTING));
+    }
 
     /** @param reasonToStay why some rows stay, without values; null if none does */
     record Removal(long rows, @Nullable String reasonToStay) {}

@@ -10,6 +10,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** A sink connector whose target can be read again, and repaired. */
 public interface VerifiableSink {
 
+    /** The setting that keeps workers from comparing a sink's tables with their topics now and then, if it is false. */
+    String SCRUB_SETTING = "scrub.enable";
+
     /** Changes nothing in the target. The sink's tasks may run meanwhile, on any worker. */
     SinkTarget openTarget(Map<String, String> settings);
 

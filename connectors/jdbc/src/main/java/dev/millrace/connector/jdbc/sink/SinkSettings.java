@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.sql.OwnTables;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.connect.verify.VerifiableSink;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -105,6 +106,13 @@ public final class SinkSettings {
                     ConfigDef.Importance.LOW,
                     "Whether the sink stores hashes of its keys beside its offsets. When the topic of a mirror or its view begins again, Millrace's"
                             + " workers then delete the sink's rows that do not come again. Needs delete.enabled and exactly.once.")
+            .define(
+                    VerifiableSink.SCRUB_SETTING,
+                    ConfigDef.Type.BOOLEAN,
+                    true,
+                    ConfigDef.Importance.LOW,
+                    "Whether Millrace's workers compare the small tables of mirrors and views with their topics now and then."
+                            + " Turn it off if triggers or other writers are meant to change the sink's rows.")
             .define(
                     History.ENABLE,
                     ConfigDef.Type.BOOLEAN,
