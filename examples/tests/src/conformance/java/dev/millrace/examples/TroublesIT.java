@@ -393,7 +393,7 @@ class TroublesIT {
 
     @Test
     @EnabledIf("dev.millrace.testing.Sample#isWhole")
-    void a_failing_check_is_never_current_while_another_is_changed() throws IOException {
+    void a_failing_check_stays_in_trouble_while_another_is_changed() throws IOException {
         String checks =
                 "checks: {small: SELECT id FROM orders WHERE amount < 15, none: SELECT id FROM notes WHERE id > %d}";
         TroubledPipeline pipeline = deploy("changed", NONE, checks.formatted(1));
@@ -415,7 +415,7 @@ class TroublesIT {
             assertThat(apply.output(0)).contains("changed-checks");
         }
 
-        assertThat(seen).noneMatch(line -> line.contains("check small\",verdict=\"current"));
+        assertThat(seen).filteredOn(line -> line.contains("check small")).allMatch(line -> line.endsWith(" 1"));
     }
 
     @Test

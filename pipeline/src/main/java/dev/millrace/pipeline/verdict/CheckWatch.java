@@ -6,6 +6,8 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,9 @@ final class CheckWatch implements AutoCloseable {
     /** A recomputation changes the plan of its job, so its new topic gets a new reader. */
     private final Map<ConnectorPlan, CheckResults> followed = new HashMap<>();
 
+    /** By connector. A check that has failed goes on failing while its job is recomputed, until it has a new result. */
+    private final Map<String, List<Problem>> lastFailed = new HashMap<>();
+
     private final Map<String, Integer> failures = new HashMap<>();
 
     CheckWatch(ConnectWorker worker) {
@@ -34,7 +39,10 @@ final class CheckWatch implements AutoCloseable {
     }
 
     void look() {
-        List<ConnectorPlan> own = worker.worker().storage().plan().image().connectors().values().stream()
+        Map<String, ConnectorPlan> plans =
+                worker.worker().storage().plan().image().connectors();
+        lastFailed.keySet().retainAll(plans.keySet());
+        List<ConnectorPlan> own = plans.values().stream()
                 .filter(plan ->
                         !ChecksQuery.namesIn(plan.config()).isEmpty() && activities.isOwn(WorkId.of(plan.name())))
                 .toList();
@@ -51,8 +59,14 @@ final class CheckWatch implements AutoCloseable {
     private void look(ConnectorPlan plan) {
         try {
             CheckResults results = followed.computeIfAbsent(plan, first -> new CheckResults(worker, plan.config()));
-            activities.onFindings(plan.name(), Code.FAILED_CHECK, results.failures());
-            activities.onFindings(plan.name(), Code.UNVERIFIED, results.pending());
+            List<Problem> failed = new ArrayList<>(results.failures());
+            List<Problem> pending = results.pending();
+            lastFailed.getOrDefault(plan.name(), List.of()).stream()
+                    .filter(last -> pending.stream().anyMatch(check -> Objects.equals(check.subject(), last.subject())))
+                    .forEach(failed::add);
+            lastFailed.put(plan.name(), failed);
+            activities.onFindings(plan.name(), Code.FAILED_CHECK, failed);
+            activities.onFindings(plan.name(), Code.UNVERIFIED, pending);
             failures.remove(plan.name());
         } catch (RuntimeException e) {
             if (failures.merge(plan.name(), 1, Integer::sum) == FAILURES_MAX) {

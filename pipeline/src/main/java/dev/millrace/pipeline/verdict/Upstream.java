@@ -62,9 +62,12 @@ final class Upstream {
     TableVerdict verdict(long staleBeforeMs) {
         boolean isLoading = has(Verdict.LOADING);
         boolean isStopped = has(Verdict.STOPPED);
+        boolean isInputLoading = causes.stream()
+                .anyMatch(each ->
+                        each.verdict() == Verdict.LOADING && !each.part().equals(last.name()));
         Cause cause = causes.stream()
                 // A check may fail during a load only because a table is not complete yet.
-                .filter(each -> !isLoading || each.verdict() != Verdict.FAILING)
+                .filter(each -> !isInputLoading || each.verdict() != Verdict.FAILING)
                 .min(Cause.WORST_FIRST)
                 .orElse(null);
         boolean isLoaded = hasTime && !isLoading;

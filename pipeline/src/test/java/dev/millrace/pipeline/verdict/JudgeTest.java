@@ -238,6 +238,24 @@ class JudgeTest {
     }
 
     @Test
+    void a_check_goes_on_failing_while_its_own_job_starts_again() {
+        checks = Map.of("check x", Set.of("a"), "check y", Set.of("a"));
+        ofTopics.put("job", Map.of("check x", new Cause(Verdict.FAILING, "job", Code.FAILED_CHECK, "")));
+        give("job", Verdict.LOADING, null);
+
+        assertThat(tables()).contains("check x failing by job!", "check y loading by job");
+    }
+
+    @Test
+    void an_incomplete_table_has_no_time() {
+        give("job", Verdict.INCOMPLETE, Code.DEAD_LETTERS);
+
+        assertThat(judge().tables())
+                .allSatisfy(table ->
+                        assertThat(table.asOf() == null).isEqualTo(table.name().equals("view")));
+    }
+
+    @Test
     void a_view_that_joins_a_compared_table_with_a_logged_one_says_that_it_may_be_torn() {
         compared = Set.of("b");
         assertThat(tables()).containsExactly("a current", "b current", "view current");
