@@ -6,7 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Decides when a worker scrubs, and which tables. All tables take turns, and the work takes about one percent of the time. One thread. */
+/**
+ * Decides when a worker scrubs, and which tables. All tables take turns. The pause after a round follows from the tables and records that it has
+ * read, and gives scrubs about two percent of a core. The round's duration would be a poor measure, since it grows with any other load. One thread.
+ */
 final class ScrubSchedule {
     static final long PAUSE_MS_MIN = 30_000;
 
@@ -15,10 +18,14 @@ final class ScrubSchedule {
 
     static final int TABLES_MAX = 50;
 
-    private static final int PAUSE_PER_WORK = 100;
+    private static final long PAUSE_MS_PER_TABLE = 1_000;
+    private static final long PAUSE_MS_PER_RECORD = 1;
 
-    /** Unused time is saved up to this much, so that a single slow round, such as the first one, does not delay the next. */
-    private static final long SAVED_MS_MAX = 300_000;
+    /** Spares a target that is slow to read, as with very wide rows. */
+    private static final int PAUSE_PER_DURATION_MIN = 5;
+
+    /** A larger table waits longer for its turn, so that it leaves time for the small ones. */
+    private static final long WAIT_MS_PER_ROW = 5;
 
     private static final int BACKOFF_FACTOR = 10;
     private static final long BACKOFF_MS_MAX = 86_400_000;
@@ -31,8 +38,8 @@ final class ScrubSchedule {
     /** By sink, and then by topic. */
     private final Map<String, Map<String, Turn>> turns = new HashMap<>();
 
-    /** The end of the pauses that all rounds so far are owed. */
-    private long paidMs = Long.MIN_VALUE;
+    /** The pause for the work of the present round. */
+    private long owedMs;
 
     private long dueMs;
 
@@ -62,11 +69,16 @@ final class ScrubSchedule {
                 rowsLeft -= table.getValue();
             }
         }
+        owedMs += PAUSE_MS_PER_TABLE * chosen.size();
         return chosen;
     }
 
-    void onEqual(String sink, String topic, long nowMs) {
-        turnsOf(sink).put(topic, new Turn(nowMs, PAUSE_MS_MIN));
+    void onRecord() {
+        owedMs += PAUSE_MS_PER_RECORD;
+    }
+
+    void onEqual(String sink, String topic, long rows, long nowMs) {
+        turnsOf(sink).put(topic, new Turn(nowMs + WAIT_MS_PER_ROW * rows, PAUSE_MS_MIN));
     }
 
     /** Puts off a table that differs or can't be scrubbed, for longer each time. Each difference costs a verification, which reads the source. */
@@ -78,8 +90,8 @@ final class ScrubSchedule {
     /** @param sinks all that exist; the others are forgotten */
     void onRound(long startMs, long endMs, Set<String> sinks) {
         turns.keySet().retainAll(sinks);
-        paidMs = Math.max(paidMs, startMs - SAVED_MS_MAX) + PAUSE_PER_WORK * (endMs - startMs);
-        dueMs = Math.max(paidMs, endMs + PAUSE_MS_MIN);
+        dueMs = endMs + Math.max(PAUSE_MS_MIN, Math.max(owedMs, PAUSE_PER_DURATION_MIN * (endMs - startMs)));
+        owedMs = 0;
     }
 
     private Turn turnOf(String sink, String topic) {

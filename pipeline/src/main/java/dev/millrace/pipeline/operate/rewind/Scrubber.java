@@ -64,6 +64,7 @@ final class Scrubber {
                 LOG.info("Tables are not scrubbed, will try again: connector={} error={}", plan.name(), error);
             }
         }
+        LOG.debug("A round of scrubs has ended: tookMs={}", nowMs() - startMs);
         schedule.onRound(startMs, nowMs(), plans.keySet());
     }
 
@@ -80,12 +81,15 @@ final class Scrubber {
         long version = planVersion();
         DeployedPipeline pipeline = DeployedPipeline.of(worker, connector);
         DeployedPart sink = pipeline.part(connector);
-        Set<String> topics = choose(pipeline, sink);
+        Map<String, Long> rows = currentRows(pipeline, sink);
+        rows.keySet().retainAll(Set.copyOf(Doubts.topicsWithAllRows(pipeline, sink)));
+        Set<String> topics = choose(connector, rows);
         if (topics.isEmpty()) {
             return;
         }
         try {
-            Set<String> differing = new HashSet<>(Scrub.run(context, pipeline, sink, topics));
+            Set<String> differing = new HashSet<>(Scrub.run(context, pipeline, sink, topics, schedule::onRecord));
+            LOG.debug("Scrubbed: connector={} topics={} differing={}", connector, topics, differing);
             // An operation or a dead letter that has come meanwhile explains a difference.
             if (!differing.isEmpty() && planVersion() == version) {
                 differing.retainAll(currentRows(pipeline, sink).keySet());
@@ -93,7 +97,7 @@ final class Scrubber {
             }
             topics.stream()
                     .filter(topic -> !differing.contains(topic))
-                    .forEach(topic -> schedule.onEqual(connector, topic, nowMs()));
+                    .forEach(topic -> schedule.onEqual(connector, topic, rows.getOrDefault(topic, 0L), nowMs()));
         } catch (Scrub.LongTopicException e) {
             schedule.onUnconfirmed(connector, e.topic(), nowMs());
         } catch (KafkaException e) {
@@ -102,15 +106,13 @@ final class Scrubber {
         }
     }
 
-    private Set<String> choose(DeployedPipeline pipeline, DeployedPart sink) {
-        Map<String, Long> candidates = currentRows(pipeline, sink);
-        candidates.keySet().retainAll(Set.copyOf(Doubts.topicsWithAllRows(pipeline, sink)));
-        Set<String> topics = schedule.choose(sink.connector(), candidates, nowMs());
+    private Set<String> choose(String connector, Map<String, Long> rows) {
+        Set<String> topics = schedule.choose(connector, rows, nowMs());
         for (String topic : List.copyOf(topics)) {
             // A topic that is not compacted has events, whose old rows users may delete from the target.
             if (!worker.worker().cluster().mayBeCompacted(topic)) {
                 topics.remove(topic);
-                schedule.onUnconfirmed(sink.connector(), topic, nowMs());
+                schedule.onUnconfirmed(connector, topic, nowMs());
             }
         }
         return topics;

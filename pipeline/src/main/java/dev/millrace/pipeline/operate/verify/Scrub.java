@@ -43,30 +43,35 @@ public final class Scrub {
     private final Pulse pulse;
     private final Inputs inputs;
     private final SinkCheck sink;
-    private final Set<String> topics;
+    private final Runnable onRecord;
     private long recordsOfTopic;
     private boolean knowsOtherWriters;
 
-    private Scrub(OperationContext context, DeployedPipeline pipeline, SinkCheck sink, Set<String> topics) {
+    private Scrub(OperationContext context, DeployedPipeline pipeline, SinkCheck sink, Runnable onRecord) {
         this.worker = context.worker();
         this.pipeline = pipeline;
         this.pulse = new Pulse(context);
         this.inputs = new Inputs(worker, pipeline, pulse);
         this.sink = sink;
-        this.topics = topics;
+        this.onRecord = onRecord;
     }
 
     /**
      * Returns those of the topics whose tables differ from them.
      *
+     * @param onRecord is called for each record that is read
      * @throws KafkaException when the target or a topic can't be read
      */
     public static Set<String> run(
-            OperationContext context, DeployedPipeline pipeline, DeployedPart part, Set<String> topics)
+            OperationContext context,
+            DeployedPipeline pipeline,
+            DeployedPart part,
+            Set<String> topics,
+            Runnable onRecord)
             throws InterruptedException {
         try (var sink = SinkCheck.ofTopics(context.worker().worker(), part, topics)) {
             sink.open();
-            sink.attempt(new Scrub(context, pipeline, sink, topics)::compare);
+            sink.attempt(new Scrub(context, pipeline, sink, onRecord)::compare);
             if (sink.findings.hasFailed()) {
                 throw new KafkaException(String.join("; ", sink.findings.summary()));
             }
@@ -81,7 +86,7 @@ public final class Scrub {
                 worker.worker().cluster().committed(Objects.requireNonNull(sink.part.group()));
         sink.topics().markAt(committed);
         sink.beginComparisonOfAll(worker.settings().jobs().stateDir());
-        topics.forEach(this::expectRecordsOf);
+        sink.fromTopics.forEach(this::expectRecordsOf);
         sink.readTarget(sink.comparison(), pulse);
         sink.readWritten();
         sink.comparison().end(this::counts);
@@ -92,6 +97,7 @@ public final class Scrub {
     private void expectRecordsOf(String topic) {
         recordsOfTopic = 0;
         boolean isWhole = inputs.readTopic(sink, topic, (_, _, row) -> {
+            onRecord.run();
             if (++recordsOfTopic > RECORDS_PER_TOPIC_MAX) {
                 throw new LongTopicException(topic);
             }
@@ -114,7 +120,7 @@ public final class Scrub {
             knowsOtherWriters = true;
             new SharedTables(worker.worker(), pipeline, inputs, pulse).addTo(sink);
             sink.part.wiring().inputs().stream()
-                    .filter(topic -> !topics.contains(topic))
+                    .filter(topic -> !sink.fromTopics.contains(topic))
                     .flatMap(topic -> sink.plannedTable(topic).stream())
                     .forEach(table -> sink.partial.put(table, "another topic has rows for it"));
         }

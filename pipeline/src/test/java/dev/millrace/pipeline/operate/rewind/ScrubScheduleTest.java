@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScrubScheduleTest {
     private static final String SINK = "report";
@@ -26,25 +28,24 @@ class ScrubScheduleTest {
         assertThat(schedule.isDue(PAUSE_MS_MIN)).isTrue();
     }
 
-    @Test
-    void one_slow_round_does_not_delay_the_next() {
-        schedule.onRound(30_000, 33_000, Set.of(SINK));
+    @ParameterizedTest
+    @CsvSource({"1, 100, 2000, 30000", "40, 0, 2000, 40000", "10, 90000, 2000, 100000", "1, 100, 20000, 100000"})
+    void the_pause_after_a_round_grows_with_its_work(int tables, int records, long tookMs, long pauseMs) {
+        schedule.choose(SINK, smallTables(tables), 0);
+        IntStream.range(0, records).forEach(_ -> schedule.onRecord());
+        schedule.onRound(0, tookMs, Set.of(SINK));
 
-        assertThat(schedule.isDue(33_000 + PAUSE_MS_MIN - 1)).isFalse();
-        assertThat(schedule.isDue(33_000 + PAUSE_MS_MIN)).isTrue();
+        assertThat(schedule.isDue(tookMs + pauseMs - 1)).isFalse();
+        assertThat(schedule.isDue(tookMs + pauseMs)).isTrue();
     }
 
     @Test
-    void slow_rounds_take_one_percent_of_the_time() {
-        long workMs = 0;
-        for (long nowMs = 0; nowMs < DAY_MS; nowMs += 1_000) {
-            if (schedule.isDue(nowMs)) {
-                schedule.onRound(nowMs, nowMs + 2_000, Set.of(SINK));
-                workMs += 2_000;
-            }
-        }
+    void the_work_of_a_round_does_not_count_for_the_next() {
+        schedule.choose(SINK, smallTables(TABLES_MAX), 0);
+        schedule.onRound(0, 0, Set.of(SINK));
+        schedule.onRound(DAY_MS, DAY_MS, Set.of(SINK));
 
-        assertThat(workMs).isBetween(DAY_MS / 101, DAY_MS / 99);
+        assertThat(schedule.isDue(DAY_MS + PAUSE_MS_MIN)).isTrue();
     }
 
     @Test
@@ -57,18 +58,25 @@ class ScrubScheduleTest {
     void tables_take_turns_when_their_rows_exceed_a_round() {
         Map<String, Long> rows = Map.of("a", ROWS_MAX, "b", ROWS_MAX / 2, "c", ROWS_MAX / 2);
 
-        assertThat(List.of(round(rows, 1), round(rows, 2), round(rows, 3)))
+        assertThat(List.of(round(rows, 0), round(rows, DAY_MS), round(rows, 2 * DAY_MS)))
                 .containsExactly(Set.of("a"), Set.of("b", "c"), Set.of("a"));
     }
 
     @Test
-    void many_small_tables_are_each_scrubbed_before_any_is_repeated() {
-        Map<String, Long> rows =
-                IntStream.range(0, 2 * TABLES_MAX).boxed().collect(Collectors.toMap(i -> "t" + i, _ -> 1L));
+    void a_large_table_has_fewer_turns_than_a_small_one() {
+        Map<String, Long> rows = Map.of("large", 60_000L, "small", 100L);
 
-        List<String> scrubbed = new ArrayList<>(round(rows, 1));
+        assertThat(List.of(round(rows, 0), round(rows, 299_000), round(rows, 300_000)))
+                .containsExactly(Set.of("large", "small"), Set.of("small"), Set.of("large", "small"));
+    }
+
+    @Test
+    void many_small_tables_are_each_scrubbed_before_any_is_repeated() {
+        Map<String, Long> rows = smallTables(2 * TABLES_MAX);
+
+        List<String> scrubbed = new ArrayList<>(round(rows, 0));
         assertThat(scrubbed).hasSize(TABLES_MAX);
-        scrubbed.addAll(round(rows, 2));
+        scrubbed.addAll(round(rows, PAUSE_MS_MIN));
 
         assertThat(scrubbed).containsExactlyInAnyOrderElementsOf(rows.keySet());
     }
@@ -90,7 +98,7 @@ class ScrubScheduleTest {
     void a_table_that_is_equal_again_gets_its_usual_turns() {
         schedule.onUnconfirmed(SINK, "orders", 0);
         schedule.onUnconfirmed(SINK, "orders", 0);
-        schedule.onEqual(SINK, "orders", 0);
+        schedule.onEqual(SINK, "orders", 5, 0);
         schedule.onUnconfirmed(SINK, "orders", 0);
 
         assertThat(schedule.choose(SINK, ORDERS, PAUSE_MS_MIN)).containsExactly("orders");
@@ -104,9 +112,13 @@ class ScrubScheduleTest {
         assertThat(schedule.choose(SINK, ORDERS, 0)).containsExactly("orders");
     }
 
+    private static Map<String, Long> smallTables(int count) {
+        return IntStream.range(0, count).boxed().collect(Collectors.toMap(i -> "t" + i, _ -> 1L));
+    }
+
     private Set<String> round(Map<String, Long> rows, long nowMs) {
         Set<String> chosen = schedule.choose(SINK, rows, nowMs);
-        chosen.forEach(topic -> schedule.onEqual(SINK, topic, nowMs));
+        chosen.forEach(topic -> schedule.onEqual(SINK, topic, rows.get(topic), nowMs));
         return chosen;
     }
 }
