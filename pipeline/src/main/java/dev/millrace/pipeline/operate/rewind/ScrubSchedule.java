@@ -21,6 +21,9 @@ final class ScrubSchedule {
     private static final long PAUSE_MS_PER_TABLE = 1_000;
     private static final long PAUSE_MS_PER_RECORD = 1;
 
+    /** A round also needs the verdicts and topics of the tables that it does not choose. */
+    private static final long PAUSE_MS_PER_OTHER_TABLE = 75;
+
     /** Spares a target that is slow to read, as with very wide rows. */
     private static final int PAUSE_PER_DURATION_MIN = 5;
 
@@ -69,7 +72,7 @@ final class ScrubSchedule {
                 rowsLeft -= table.getValue();
             }
         }
-        owedMs += PAUSE_MS_PER_TABLE * chosen.size();
+        owedMs += PAUSE_MS_PER_TABLE * chosen.size() + PAUSE_MS_PER_OTHER_TABLE * (rows.size() - chosen.size());
         return chosen;
     }
 

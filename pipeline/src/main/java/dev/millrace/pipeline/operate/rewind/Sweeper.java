@@ -31,7 +31,7 @@ public final class Sweeper implements AutoCloseable {
     private static final long TICK_MS = 3_000;
     private static final int TICKS_AFTER_CHANGE = 20;
 
-    /** A sweep reads the key logs of all tables, which must not keep a server with thousands of idle tables busy. */
+    /** A sweep looks up all topics of its sink, which must not keep a server with thousands of idle tables busy. */
     private static final int TICKS_PER_ROUND_MAX = 100;
 
     private record Context(ConnectWorker worker, boolean isLive, CountDownLatch closed) implements OperationContext {

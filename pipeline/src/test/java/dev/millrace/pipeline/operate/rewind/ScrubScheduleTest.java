@@ -29,7 +29,13 @@ class ScrubScheduleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 100, 2000, 30000", "40, 0, 2000, 40000", "10, 90000, 2000, 100000", "1, 100, 20000, 100000"})
+    @CsvSource({
+        "1, 100, 2000, 30000",
+        "40, 0, 2000, 40000",
+        "2050, 0, 2000, 200000",
+        "10, 90000, 2000, 100000",
+        "1, 100, 20000, 100000"
+    })
     void the_pause_after_a_round_grows_with_its_work(int tables, int records, long tookMs, long pauseMs) {
         schedule.choose(SINK, smallTables(tables), 0);
         IntStream.range(0, records).forEach(_ -> schedule.onRecord());
