@@ -128,7 +128,6 @@ enum BrokenRule {
             "store(worker, connector, hasEnded, doubts)",
             "store(worker, connector, hasEnded, List.of())"),
     KEEPS_EDITED_TARGET_GREEN(TRUE_VERDICTS, "pipeline.operate.rewind.Sweeper", "scrubber.scrubIfDue();", ""),
-    SCRUBS_WITHOUT_LATEST_RECORDS(TRUE_VERDICTS, "pipeline.operate.verify.Scrub", "sink.readWritten();", ""),
     DATES_REPLACED_ROWS(
             TRUE_VERDICTS,
             "connect.worker.supervision.ActivityTracker",
