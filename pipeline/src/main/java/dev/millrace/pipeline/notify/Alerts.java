@@ -109,7 +109,7 @@ final class Alerts {
                 && told.last().values().stream().anyMatch(event -> event.kind() == Kind.FAILING);
     }
 
-    /** Many tables or checks share one part, so a trouble that lasts for weeks would hide the next. */
+    /** Many tables or checks share one part, so a trouble that lasts for weeks would hide the next. A discarded letter may leave a repair to do. */
     private static boolean hasWorsened(Course course, Event last, long nowMs) {
         Impact present = course.sight.impact();
         Impact told = last.impact();
@@ -117,6 +117,7 @@ final class Alerts {
                 && present.code() != Code.SUSPENDED // An operation stops its tables on purpose.
                 && told != null
                 && (present.verdict().compareTo(told.verdict()) < 0
+                        || (present.code() == Code.NEEDS_REPAIR && told.code() == Code.DEAD_LETTERS)
                         || course.spoiledAgainMs > last.atMs()
                         || !told.tables().containsAll(present.tables()))
                 && nowMs - last.atMs() >= SETTLE_MS;

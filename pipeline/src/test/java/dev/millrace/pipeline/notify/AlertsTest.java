@@ -169,6 +169,18 @@ class AlertsTest {
         assertThat(outbox.unsent()).extracting(Event::kind).containsExactly(Event.Kind.FAILING);
     }
 
+    @Test
+    void a_repair_that_follows_a_dead_letter_is_told() {
+        var working = new Sight(State.WORKING, 0);
+        for (Code code : List.of(Code.DEAD_LETTERS, Code.NEEDS_REPAIR)) {
+            look(60, Map.of("sink", working.with(new Impact(Verdict.INCOMPLETE, code, List.of("a"), 1))));
+        }
+
+        assertThat(outbox.unsent())
+                .extracting(event -> event.impact().code())
+                .containsExactly(Code.DEAD_LETTERS, Code.NEEDS_REPAIR);
+    }
+
     @ParameterizedTest
     @CsvSource({"12, mirror", "13, mirror sink"})
     void a_part_behind_an_outage_gets_a_moment_to_catch_up(int seconds, String told) {
