@@ -97,10 +97,9 @@ public final class EmptiedTables {
                     Term.VERIFY);
         } else {
             Code.INCOMPLETE_TARGET.warn(
-                    "Table {} was {}, and gets only new records; {} --repair writes all rows again.",
+                    "Table {} was {}, and gets only new records; to write all rows again, {start-again}.",
                     statements.terms().of(note.name()),
-                    cause,
-                    Term.VERIFY);
+                    cause);
         }
     }
 }
