@@ -79,7 +79,7 @@ public enum FailureKind {
             case WRONG_LOGIN, DENIED -> Code.ACCESS_DENIED;
             case MISSING_TABLE -> Code.MISSING_TABLE;
             case NO_UNIQUE_KEY -> Code.MISSING_KEY;
-            case LOCKED, LOCKED_FILE -> Code.STALLED;
+            case CONFLICT, LOCKED, LOCKED_FILE -> Code.STALLED;
             default -> isTransient() ? Code.UNREACHABLE : Code.OTHER;
         };
     }
