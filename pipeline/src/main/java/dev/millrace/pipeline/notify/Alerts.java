@@ -100,7 +100,7 @@ final class Alerts {
         return after;
     }
 
-    /** When a reported outage ends, the parts behind it get its old rows, and are the cause of stale tables for a moment. */
+    /** After a reported outage, the downstream parts need a moment for the delayed rows. Their stale tables are no new trouble. */
     private static boolean mayBeCatchingUp(Course course, Outbox told, long nowMs) {
         Impact impact = course.sight.impact();
         return impact != null

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * Decides when a worker scrubs, and which tables. All tables take turns. The pause after a round follows from the tables and records that it has
- * read, and gives scrubs about two percent of a core. The round's duration would be a poor measure, since it grows with any other load. One thread.
+ * read, and gives scrubs about two percent of a core. The round's duration sets only a lower limit, since any other load prolongs it. One thread.
  */
 final class ScrubSchedule {
     static final long PAUSE_MS_MIN = 30_000;

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Scrubs the tables that are current, and raises a {@linkplain Doubts doubt} for each one that differs from its topic. That finds the changes in a
- * target of which its sink sees no sign, such as a row that was edited by hand. The sweeper's thread only.
+ * Scrubs the tables that are current, and raises a {@linkplain Doubts doubt} if a table differs from its topic. This finds changes in the
+ * target that the sink can't notice, such as a row that was edited by hand. The sweeper's thread only.
  */
 final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);

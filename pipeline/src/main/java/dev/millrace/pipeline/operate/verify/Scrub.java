@@ -22,7 +22,7 @@ public final class Scrub {
     /** A small table may have a long topic, if its rows change often and the broker has not compacted it yet. */
     private static final long RECORDS_PER_TOPIC_MAX = 1_000_000;
 
-    /** Ends a scrub at a topic that is too long to be read in passing. */
+    /** Ends a scrub at a topic that has too many records for a background comparison. */
     public static final class LongTopicException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
