@@ -112,6 +112,19 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_transaction_with_many_refused_rows_is_one_commit() {
+        target("create table t (id int primary key, v int check (v > 0))");
+        IntStream.range(0, 30).forEach(id -> put("t", id, id % 2));
+        Worker tolerant = Worker.tolerant();
+        tolerant.onSetAside = () -> assertThat(rows("select v from t")).isEmpty();
+
+        copy.writeWhole(tolerant);
+
+        assertThat(tolerant.setAside).hasSize(15);
+        assertThat(rows("select v from t")).hasSize(15);
+    }
+
+    @Test
     void no_row_is_committed_before_a_record_that_makes_no_row() {
         target("create table t (id int primary key, v int)");
         put("t", 1, 1);

@@ -31,6 +31,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     SinkStep step;
     final TargetFigures figures = new TargetFigures();
     Set<String> replaced = Set.of();
+    Runnable onSetAside = () -> {};
     long timeoutMs = -1;
 
     /** The id of all topics; null for a worker that knows none. */
@@ -150,6 +151,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
             return null;
         }
         return (record, error) -> {
+            onSetAside.run();
             setAside.add(record);
             reasons.add(error.getMessage());
             return CompletableFuture.completedFuture(null);

@@ -102,7 +102,7 @@ final class AlteredSources {
     }
 
     /** Prepares the step's next attempt. Returns false if it has to be written in parts. */
-    boolean follow(AlterationException alteration, SinkRecord record) throws RowException {
+    boolean follow(AlterationException alteration, SinkRecord record) {
         String topic = record.originalTopic();
         if (alteration.kind() == AlterationException.Kind.RENAMES_TABLE) {
             return rename(alteration, record);
@@ -120,7 +120,7 @@ final class AlteredSources {
     }
 
     /** Renames a table at once. If another record then asks for another name, the later one of the two begins a shadow. */
-    private boolean rename(AlterationException alteration, SinkRecord record) throws RowException {
+    private boolean rename(AlterationException alteration, SinkRecord record) {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
         if (first.equals(record)) {
             alteration.alter();
@@ -137,7 +137,7 @@ final class AlteredSources {
      *
      * @param causeToArchive null if the new rows have all values of the former ones
      */
-    private boolean replace(SinkRecord first, @Nullable String causeToArchive) throws RowException {
+    private boolean replace(SinkRecord first, @Nullable String causeToArchive) {
         Change earlier = changes.get(first.originalTopic());
         Catalog.Table replaced = earlier == null ? null : earlier.replaced;
         if (earlier == null || replaced == null) {
@@ -160,8 +160,13 @@ final class AlteredSources {
     }
 
     /** Returns a record's table if a shadow may take its place. */
-    private Catalog.@Nullable Table replaceable(SinkRecord record) throws RowException {
-        Catalog.Table table = tables.find(tables.of(record));
+    private Catalog.@Nullable Table replaceable(SinkRecord record) {
+        Catalog.Table table;
+        try {
+            table = tables.find(tables.of(record));
+        } catch (RowException reportedWithItsRecord) {
+            return null;
+        }
         if (table == null
                 || !shadows.destination(table.name()).equals(table.name())
                 || !tables.follows(table.name(), record)) {

@@ -78,11 +78,15 @@ final class BadRecords {
 
     /** Keeps a refused record out of the step's further attempts. */
     void leaveOut(SinkRecord record) {
-        leftOut.add(record);
+        if (TableSinkContext.of(context).step() == null) {
+            reported.add(record);
+        } else {
+            leftOut.add(record);
+        }
     }
 
     boolean isLeftOut(SinkRecord record) {
-        return leftOut.contains(record);
+        return leftOut.contains(record) || reported.contains(record);
     }
 
     void endStep() {
@@ -91,7 +95,7 @@ final class BadRecords {
 
     /** Reports a record and waits for the result, so that the offset does not pass it before. */
     void setAside(SinkRecord record, Object reason, Exception cause) {
-        if (!reported.contains(record) && !isLeftOut(record)) {
+        if (!isLeftOut(record)) {
             new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);
             reported.add(record);
         }

@@ -52,15 +52,26 @@ final class CascadeGuard {
         }
     }
 
+    /** Returns whether a source's changes have a delete that {@link #checkPart} must see. */
+    boolean needsCheck(List<Item> items) {
+        return Item.rows(items).stream()
+                .anyMatch(row -> net.isMirrored(row.target().table()) && mayCascade(row));
+    }
+
+    private boolean mayCascade(SinkRow row) {
+        return row.action() == SinkRow.Action.DELETE
+                && net.hasCascade(row.target().table());
+    }
+
     /** Checks rows that may be only a part of a transaction. A later part may insert a deleted row again, or give its children another parent. */
-    void checkPart(List<SinkRow> rows) {
+    void checkPart(List<Item> items) {
+        List<SinkRow> rows = Item.rows(items);
         Set<TableName> written = rows.stream()
                 .filter(row -> row.action() != SinkRow.Action.DELETE)
                 .map(row -> row.target().table())
                 .collect(Collectors.toSet());
         for (SinkRow row : rows) {
-            if (row.action() != SinkRow.Action.DELETE
-                    || !net.hasCascade(row.target().table())) {
+            if (!mayCascade(row)) {
                 continue;
             }
             if (!replacesByKey || row.deletesByValues()) {

@@ -1,18 +1,22 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
 import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
 import dev.millrace.connector.jdbc.sink.row.RowBlock;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The records and rows that are gathered to be sent together, singly or in blocks. Task's thread only. */
 final class Chunk {
+
+    /** Larger chunks save the database little, and each collection of the young generation copies their rows. */
+    static final int ROWS_MAX = 6_000;
+
+    /** Rows in columns are few objects, so more of them can share the cost of a request. */
+    static final int COLUMNAR_ROWS_MAX = 16_000;
 
     private sealed interface Part {
         List<SinkRecord> records();
@@ -138,11 +142,7 @@ final class Chunk {
             if (part instanceof Block block) {
                 block.rows().addRowsTo(rows);
             } else {
-                ((Singles) part)
-                        .items().stream()
-                                .map(Item::row)
-                                .filter(Objects::nonNull)
-                                .forEach(rows::add);
+                rows.addAll(Item.rows(((Singles) part).items()));
             }
         }
         return net.of(rows);

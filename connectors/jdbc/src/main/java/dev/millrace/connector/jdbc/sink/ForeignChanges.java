@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.RowCounts.Count;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
@@ -14,16 +13,14 @@ import java.util.function.Predicate;
 /** Reports the tables that someone else has changed in the target. Task's thread only. */
 final class ForeignChanges {
 
-    private final Database database;
+    private final SinkParts parts;
     private final DescribedTables described;
-    private final SinkWriter writer;
     private final Predicate<String> hasAllRows;
 
     /** @param hasAllRows whether the table of a topic must have all its rows. Users may delete the old rows of other tables */
-    ForeignChanges(Database database, DescribedTables described, SinkWriter writer, Predicate<String> hasAllRows) {
-        this.database = database;
+    ForeignChanges(SinkParts parts, DescribedTables described, Predicate<String> hasAllRows) {
+        this.parts = parts;
         this.described = described;
-        this.writer = writer;
         this.hasAllRows = hasAllRows;
     }
 
@@ -31,7 +28,7 @@ final class ForeignChanges {
     void check(TableName table, Set<String> topics, Count before, Count now) {
         boolean isAltered = described.stamps().renew(table);
         if (isAltered) {
-            writer.forget();
+            parts.rows().forget();
         }
         boolean hasLostAll = before.rows() > 0 && now.rows() <= 0 && now.version() == before.version();
         if (hasLostAll && reportLoss(table, topics, now.rows() == 0)) {
@@ -41,7 +38,7 @@ final class ForeignChanges {
             doubt(table, topics, "was truncated, replaced or altered");
         } else if (before.hasLostRowsBy(now) && !described.growth().isShared(table)) {
             doubt(table, topics, "has lost rows");
-        } else if (writer.takeIgnoredRows(table)) {
+        } else if (parts.transactions().takeIgnoredRows(table)) {
             doubt(table, topics, "has a trigger or rule that leaves rows out");
         }
     }
@@ -58,8 +55,8 @@ final class ForeignChanges {
 
     /** Returns whether it has reported the table. One without a key may be a queue that its reader empties. */
     private boolean reportLoss(TableName name, Set<String> topics, boolean isEmpty) {
-        Catalog.Table table = database.catalog().find(name);
-        boolean isLoss = table == null || (isEmpty && new KeyIndexes(database).hasKey(table));
+        Catalog.Table table = parts.database().catalog().find(name);
+        boolean isLoss = table == null || (isEmpty && new KeyIndexes(parts.database()).hasKey(table));
         if (isLoss) {
             topics.forEach(topic -> Code.NEEDS_REPAIR.warn(
                     "Table {} was {} in the target; if its source still has it, {} --repair writes its rows again.",

@@ -92,20 +92,20 @@ final class Histories {
         }
     }
 
-    void onDescription(SinkRecord description, boolean isOfStep) throws RowException {
+    void onDescription(SinkRecord description, boolean isAtPosition) throws RowException {
         try {
             Optional.ofNullable(tables.find(tables.of(TableDescription.blankRow(description))))
-                    .ifPresent(table -> onRecord(description, table, isOfStep));
+                    .ifPresent(table -> onRecord(description, table, isAtPosition));
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
     }
 
     /** Takes each record before its row is sent. */
-    void onRecord(SinkRecord record, Catalog.Table table, boolean isOfStep) {
+    void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
         String topic = record.originalTopic();
 
-        if (isOfStep && seen.add(topic)) {
+        if (isAtPosition && seen.add(topic)) {
             String owner = owners.computeIfAbsent(table.name(), first -> topic);
             if (!owner.equals(topic)) {
                 throw Code.TABLE_MISMATCH.error(

@@ -202,11 +202,9 @@ public final class JdbcSinkConfig {
     }
 
     /** Returns the most rows that are gathered for a transaction. */
-    int gatheredRowsMax(boolean areColumnar) {
+    int chunkRowsMax(boolean areColumnar) {
         return batchRows(
-                areColumnar && dialect().types().keepsPlainValues()
-                        ? WriteBehind.COLUMNAR_ROWS_MAX
-                        : WriteBehind.ROWS_MAX);
+                areColumnar && dialect().types().keepsPlainValues() ? Chunk.COLUMNAR_ROWS_MAX : Chunk.ROWS_MAX);
     }
 
     private int batchRows(int usual) {

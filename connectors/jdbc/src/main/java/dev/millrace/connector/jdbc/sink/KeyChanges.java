@@ -34,8 +34,8 @@ final class KeyChanges {
         this.shadows = shadows;
     }
 
-    void add(List<SinkWriter.Item> items) {
-        for (SinkWriter.Item item : items) {
+    void add(List<Item> items) {
+        for (Item item : items) {
             if (item.row() != null) {
                 add(item.record(), item.row());
             }

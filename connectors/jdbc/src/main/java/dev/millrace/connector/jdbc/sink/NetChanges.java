@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,11 +68,13 @@ final class NetChanges {
         return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table) && !key.restrictsDeletes());
     }
 
-    /** Counts the tables that foreign keys lead to from a table, and that table itself. */
-    int countWithAncestors(TableName table) {
-        List<TableName> found = new ArrayList<>();
-        addParentsFirst(table, new HashSet<>(), found);
-        return found.size();
+    boolean isMirrored(TableName table) {
+        return mirrored.contains(table);
+    }
+
+    /** See {@link ForeignKeys#rankOf}. */
+    int rankOf(TableName table) {
+        return foreignKeys.rankOf(table);
     }
 
     List<ForeignKey> keysOf(TableName table) {
@@ -91,9 +94,8 @@ final class NetChanges {
             byTable.computeIfAbsent(row.target().table(), absent -> new ArrayList<>())
                     .add(row);
         }
-        List<TableName> order = new ArrayList<>();
-        Set<TableName> visited = new HashSet<>();
-        byTable.keySet().forEach(table -> addParentsFirst(table, visited, order));
+        List<TableName> order = new ArrayList<>(byTable.keySet());
+        order.sort(Comparator.comparingInt(this::rankOf));
         List<SinkRow> net = new ArrayList<>();
         List<SinkRow> lateDeletes = new ArrayList<>();
         for (TableName table : order) {
@@ -166,13 +168,6 @@ final class NetChanges {
         }
         sent.addAll(respellings);
         return sent;
-    }
-
-    private void addParentsFirst(TableName table, Set<TableName> visited, List<TableName> order) {
-        if (visited.add(table)) {
-            foreignKeys.of(table).forEach(key -> addParentsFirst(key.parent(), visited, order));
-            order.add(table);
-        }
     }
 
     /** Returns whether there are rows, and each decides all that an earlier one of its key has written. */

@@ -3,10 +3,10 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.LongTransaction;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.InterimRows.Choice;
-import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
-import dev.millrace.connector.jdbc.sink.StepWriter.GivenUpException;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.Key;
+import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +66,9 @@ final class OrderedStep {
     private record StoredKey(TableName table, @Nullable Key key) {}
 
     private final SinkStep step;
-    private final StepWriter owner;
-    private final StepWriter.Parts parts;
+    private final StepAttempts owner;
+    private final StepWriter writer;
+    private final SinkParts parts;
     private final InterimRows interim;
 
     /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
@@ -76,7 +78,7 @@ final class OrderedStep {
     private final Set<TableName> withPartialRows = new HashSet<>();
 
     private final Map<TableName, Target> lastTargets = new HashMap<>();
-    private final Map<TableName, Integer> depths = new HashMap<>();
+    private final Set<TableName> tables = new HashSet<>();
     private final Set<TableName> withDuplicates = new HashSet<>();
     private final Set<TableName> withLateDeletes = new HashSet<>();
 
@@ -96,10 +98,11 @@ final class OrderedStep {
     private boolean hasSetAside;
     private boolean needsTrials;
 
-    OrderedStep(SinkStep step, StepWriter owner, StepWriter.Parts parts, JdbcSinkConfig config) {
-        RowRules rules = config.rowRules();
+    OrderedStep(SinkStep step, StepAttempts owner, StepWriter writer, SinkParts parts) {
+        RowRules rules = parts.config().rowRules();
         this.step = step;
         this.owner = owner;
+        this.writer = writer;
         this.parts = parts;
         this.interim = new InterimRows(parts.database().catalog(), parts.net());
         this.replacesByKey = rules.primaryKey().usesRecordKey() && rules.action() == SinkRow.Action.UPSERT;
@@ -108,23 +111,38 @@ final class OrderedStep {
 
     List<Item> itemsOf(List<SinkRecord> batch) {
         if (phase != Phase.PREPARING) {
-            return parts.writer().itemsOf(batch, (record, error) -> {
+            return itemsOf(batch, (record, error) -> {
                 if (!isLeftOut(record)) {
                     parts.badRecords().refuse(record, error, error);
-                    owner.keepAlive();
+                    writer.keepAlive();
                 }
             });
         }
         List<SinkRecord> fresh = owner.fresh(batch);
         while (true) {
             try {
-                List<Item> items = parts.writer().itemsOf(fresh, (record, error) -> {});
+                List<Item> items = itemsOf(fresh, (record, error) -> {});
                 items.forEach(item -> noteColumns(item.row()));
                 return items;
-            } catch (SinkWriter.TablesChangedException e) {
-                parts.writer().forget();
+            } catch (RowPreparer.TablesChangedException e) {
+                parts.rows().forget();
             }
         }
+    }
+
+    private List<Item> itemsOf(List<SinkRecord> records, BiConsumer<SinkRecord, RowException> onBad) {
+        List<Item> items = new ArrayList<>(records.size());
+        parts.rows().convert(records, owner.isAtPosition(), this::follow, onBad, items::add);
+        return items;
+    }
+
+    /** Only a step that ends at a position has all the rows that a source sends again after a change of its table. */
+    private void follow(SinkRecord record, AlterationException alteration) {
+        boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(alteration, record);
+        parts.rows().forget();
+        throw staysWhole
+                ? new RowPreparer.TablesChangedException()
+                : new GivenUpException("a table must be altered", true);
     }
 
     private void noteColumns(@Nullable SinkRow row) {
@@ -156,10 +174,7 @@ final class OrderedStep {
         List<Item> remaining = writeRound(chunk);
         if (fitsMemory) {
             while (nextRound()) {
-                remaining = writeRound(
-                        phase == Phase.WRITING
-                                ? remaining
-                                : itemsOf(remaining.stream().map(Item::record).toList()));
+                remaining = writeRound(phase == Phase.WRITING ? remaining : itemsOf(Item.records(remaining)));
             }
         } else {
             remaining.forEach(item -> step.putOff(item.record()));
@@ -190,13 +205,14 @@ final class OrderedStep {
     private List<Item> writeRound(List<Item> items) {
         List<Change> changes = changesOf(items);
         if (phase == Phase.NETTING) {
-            Partitions.Move move =
-                    parts.partitions().move(items.stream().map(Item::record).toList(), List.of());
-            owner.transaction().start(SinkWriter.store(move, items), false).await();
+            Partitions.Move move = parts.partitions().move(Item.records(items), List.of());
+            writer.transaction()
+                    .start(move.storeWith(keys -> keys.add(items)), false)
+                    .await();
             move.applied();
             items.stream()
                     .filter(item -> item.row() == null && !step.isSuperseded(item.record()))
-                    .forEach(item -> parts.writer().replacement().onUnwritten(item.record()));
+                    .forEach(item -> parts.replacement().onUnwritten(item.record()));
         }
         List<Change> later = new ArrayList<>(
                 changes.stream().filter(change -> change.rank > rank).toList());
@@ -294,7 +310,8 @@ final class OrderedStep {
 
     private int rankOf(SinkRow row) {
         TableName table = row.target().table();
-        int depth = depths.computeIfAbsent(table, parts.net()::countWithAncestors);
+        tables.add(table);
+        int depth = parts.net().rankOf(table);
         if (!isKeyedDelete(row)) {
             return depth;
         }
@@ -344,15 +361,14 @@ final class OrderedStep {
             left.hasRefusedUpserts |= changes.get(0).row.action() != SinkRow.Action.DELETE;
             later.addAll(changes);
         } else {
-            parts.writer().checkTables();
-            parts.writer().refuse(changes.get(0).item.record(), changes.get(0).row, refusal);
+            parts.refuse(changes.get(0).item.record(), changes.get(0).row, refusal);
             hasSetAside = true;
         }
     }
 
     /** Without savepoints, a refusal ends the transaction. Trials then find the refused rows for the next attempt. */
     private @Nullable Refusal attempt(List<SinkRow> rows) {
-        LongTransaction transaction = owner.transaction();
+        LongTransaction transaction = writer.transaction();
         Transactions.Scope scope =
                 needsTrials ? parts.transactions()::startTrial : work -> transaction.start(work, true);
         Refusal refusal = parts.transactions().run(handle -> {}, rows, false, scope);
@@ -366,6 +382,13 @@ final class OrderedStep {
                 && refusal.kind() != FailureKind.DUPLICATE_KEY
                 && refusal.kind() != FailureKind.COLLISION) {
             return false;
+        }
+        if (!owner.isAtPosition() && (refusal.byForeignKey() || !replacesByKey || futileRounds >= FUTILE_ROUNDS_MAX)) {
+            // Later batches may bring the parent, and smaller steps keep the order that the source's keys have allowed.
+            if (!refusal.byForeignKey()) {
+                parts.rows().suspendConstraints(row, refusal);
+            }
+            throw new GivenUpException("a key refuses a row", true);
         }
         if (replacesByKey ? needsTrials : refusal.byForeignKey()) {
             throw new GivenUpException(
@@ -411,7 +434,7 @@ final class OrderedStep {
 
     /** Returns whether the whole step waits for a missing parent without a limit, since no other topic or sink may bring it. */
     boolean awaitsParents() {
-        boolean writesAllTables = depths.keySet().stream()
+        boolean writesAllTables = tables.stream()
                 .flatMap(table -> parts.net().keysOf(table).stream())
                 .flatMap(key -> Stream.of(key.parent(), key.child()))
                 .allMatch(parts.database().terms()::hasTopic);

@@ -81,6 +81,13 @@ final class Replacement {
         return retired.keySet();
     }
 
+    /** Discards the preparations for a step that was not committed. */
+    void discard() {
+        if (isActive()) {
+            reload();
+        }
+    }
+
     /** Asks the worker for the step. If it has none to give, the retired rows go at once. */
     void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
@@ -99,7 +106,7 @@ final class Replacement {
     }
 
     /** See {@link AlteredSources#follow}. */
-    boolean follow(AlterationException alteration, SinkRecord record) throws RowException {
+    boolean follow(AlterationException alteration, SinkRecord record) {
         return altered.follow(alteration, record);
     }
 
@@ -115,7 +122,7 @@ final class Replacement {
 
     void beforeCommit(LongTransaction transaction) {
         if (!altered.areComplete()) {
-            throw new StepWriter.GivenUpException("a changed table has not got all its rows again", true);
+            throw new GivenUpException("a changed table has not got all its rows again", true);
         }
         deleteDue(transaction, true);
         shadows.complete(transaction);
@@ -136,7 +143,7 @@ final class Replacement {
     }
 
     /** Makes way for a topic's first row. Returns true for a tombstone before that row, which may not fit the table and has nothing to delete. */
-    boolean absorbs(SinkRecord record, boolean isOfStep) throws RowException {
+    boolean absorbs(SinkRecord record, boolean isAtPosition) throws RowException {
         String topic = record.originalTopic();
         if (retired.isEmpty()
                 || seen.contains(topic)
@@ -153,7 +160,7 @@ final class Replacement {
         // Rows that another topic has retired in this table may have the keys of the new ones, so they can't go later.
         Map.copyOf(retired).forEach((old, header) -> {
             if (old.equals(topic) || (table != null && header.tables().contains(table.name()))) {
-                makeDue(old, isOfStep);
+                makeDue(old, isAtPosition);
             }
         });
         seen.add(topic);
@@ -174,19 +181,19 @@ final class Replacement {
             firstRows.add(first);
             rows.forget();
         } else {
-            throw new StepWriter.GivenUpException("a foreign key refers to a table that changes", true);
+            throw new GivenUpException("a foreign key refers to a table that changes", true);
         }
     }
 
-    private void makeDue(String topic, boolean isOfStep) {
+    private void makeDue(String topic, boolean isAtPosition) {
         if (due.add(topic)) {
             undeleted.add(topic);
-            if (isOfStep && store().read().containsKey(topic)) {
+            if (isAtPosition && store().read().containsKey(topic)) {
                 warnOfParts(topic);
             }
         }
         seen.add(topic);
-        if (!isOfStep) {
+        if (!isAtPosition) {
             deleteAtOnce(topic);
         }
     }
@@ -251,7 +258,7 @@ final class Replacement {
                 .await();
         if (deleted.get() != countIfAll(topic, table).orElseThrow()) {
             counts.put(List.of(topic, table.name()), OptionalLong.empty());
-            throw new StepWriter.GivenUpException("others have just written to a table", false);
+            throw new GivenUpException("others have just written to a table", false);
         }
     }
 

@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.TableNotes;
-import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.Contact;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -74,11 +74,12 @@ public final class Sink implements TableWriter {
     private final LongSupplier clockMs;
     private final Database database;
     private final @Nullable SinkOffsets offsets;
+    private final SinkParts parts;
     private final WaitingRows waiting;
     private final Partitions partitions;
-    private final SinkWriter writer;
-    private final WriteBehind behind;
-    private final StepWriter steps;
+    private final StepWriter writer;
+    private final StepAttempts steps;
+    private final PutSteps puts;
     private final DescribedTables described;
     private final @Nullable TableReports reports;
 
@@ -96,31 +97,29 @@ public final class Sink implements TableWriter {
         if (stored != null) {
             database.attempt(FAILED, stored::createTable);
         }
-        BadRecords badRecords = new BadRecords(context, config);
         this.config = config;
         this.context = context;
         this.clockMs = host.clockMs();
         this.database = database;
         this.offsets = stored;
-        this.waiting = new WaitingRows(
-                config.identity(), new ForeignKeys(database), config.patience(), host.heldBytesMax(), clockMs);
         this.described = describedTables(config, database, stored);
         Set<String> mirrored = TableSinkContext.of(context).requestWholeTransactions();
         // A mirror's table follows its source to a narrower type, which earlier versions may not fit.
         Tables tables =
                 new Tables(database, config.tableRules(), described, config.keepsHistory() ? Set.of() : mirrored);
-        this.partitions = new Partitions(config, stored, waiting, tables);
-        this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
-        this.behind = new WriteBehind(writer, partitions, host, config);
-        this.steps = new StepWriter(writer.parts(), config, host);
-        var changes = new ForeignChanges(database, described, writer, this::hasAllRows);
+        this.parts = SinkParts.of(database, config, host, tables, stored, new BadRecords(context, config));
+        this.waiting = parts.waiting();
+        this.partitions = parts.partitions();
+        this.writer = new StepWriter(parts);
+        this.steps = new StepAttempts(parts, writer);
+        this.puts = new PutSteps(parts, writer, steps);
+        var changes = new ForeignChanges(parts, described, this::hasAllRows);
         this.reports = stored == null
                 ? null
                 : new TableReports(
                         database, config, stored, TableSinkContext.of(context).figures(), changes, clockMs);
         this.checkedMs = clockMs.getAsLong();
         if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) { // No statement takes a part of a block.
-
             TableSinkContext.of(context).preferBatches();
         }
     }
@@ -181,8 +180,8 @@ public final class Sink implements TableWriter {
         TableSinkContext worker = TableSinkContext.of(context);
         Map<TopicPartition, Long> stored = new HashMap<>();
         steps.rollBack();
-        behind.release(assigned);
-        writer.onOpened();
+        puts.release(assigned);
+        parts.rows().onOpened();
         endIdleTransactions();
         Map<String, String> topicIds = offsets == null ? Map.of() : worker.topicIdsOf(assigned);
         Set<String> topics = assigned.stream().map(TopicPartition::topic).collect(Collectors.toSet());
@@ -193,11 +192,11 @@ public final class Sink implements TableWriter {
                     offsets.rewindNewTopics(assigned, topicIds);
                 }
                 described.renewIds();
-                writer.replacement().prepare(worker);
+                parts.replacement().prepare(worker);
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
             stored.putAll(partitions.open(assigned, topicIds, worker));
-            Optional.ofNullable(writer.histories()).ifPresent(histories -> histories.prepare(ownTopics, worker));
+            Optional.ofNullable(parts.histories()).ifPresent(histories -> histories.prepare(ownTopics, worker));
         });
         return stored;
     }
@@ -212,7 +211,7 @@ public final class Sink implements TableWriter {
     @Override
     public void release(Collection<TopicPartition> revoked) {
         steps.rollBack();
-        behind.release(revoked);
+        puts.release(revoked);
         revoked.forEach(partitions::close);
         ownTopics.removeAll(topicsOfFirst(revoked));
     }
@@ -229,7 +228,7 @@ public final class Sink implements TableWriter {
             writeBatch(batch);
             return;
         }
-        database.setLoading(batch.size() >= WriteBehind.LOAD_RECORDS);
+        database.setLoading(batch.size() >= PutSteps.LOAD_RECORDS);
         long pauseMs = steps.isOpen() ? 0 : turns.takePauseMs(System.currentTimeMillis());
         if (pauseMs > 0) {
             database.leaveFile(pauseMs);
@@ -239,7 +238,7 @@ public final class Sink implements TableWriter {
     }
 
     private List<SinkRecord> batchOf(Collection<SinkRecord> records) {
-        Histories histories = writer.histories();
+        Histories histories = parts.histories();
         if (histories != null) {
             return histories.versionsOf(records);
         }
@@ -258,16 +257,16 @@ public final class Sink implements TableWriter {
             steps.rollBack();
         }
         isStepDue = step != null || (isStepDue && batch.isEmpty());
-        if (step == null && !checks && !writer.replacement().isActive() && behind.offer(batch)) {
+        if (step == null && !checks && !parts.replacement().isActive() && puts.gather(batch)) {
             waiting.noteActivity();
             context.timeout(LOAD_PAUSE_MS);
             return;
         }
         try {
-            behind.finish(this::writeNow);
+            puts.finish();
             if (step == null) {
-                steps.forgetLastStep();
-                writeNow(batch);
+                parts.replacement().discard();
+                puts.write(batch);
             } else if (steps.write(step, batch, TableSinkContext.of(context).completed())) {
                 isStepDue = false;
                 waiting.noteActivity();
@@ -275,7 +274,7 @@ public final class Sink implements TableWriter {
                 (steps.isOpen() ? partitions.takeSeeks() : partitions.endBatch()).forEach(context::offset);
                 return;
             }
-            writer.retryWaiting();
+            new WaitingRetries(parts).run();
             if (checks) {
                 check();
             }
@@ -283,7 +282,7 @@ public final class Sink implements TableWriter {
             partitions.endBatch().forEach(context::offset);
             failures = isStepDue ? failures : 0;
         } catch (JdbiException e) {
-            writer.forget();
+            parts.rows().forget();
             throw retry(e, clockMs.getAsLong() - startMs);
         } finally {
             database.contact().onCallEnd();
@@ -312,13 +311,12 @@ public final class Sink implements TableWriter {
 
     @Override
     public Map<TopicPartition, OffsetAndMetadata> commit(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        return partitions.written(behind.written(delivered));
+        return partitions.written(puts.written(delivered));
     }
 
     @Override
     public void close() {
-        steps.rollBack();
-        behind.close();
+        writer.rollBack();
         waiting.close();
         try (database) {
             if (failures == 0) {
@@ -337,30 +335,17 @@ public final class Sink implements TableWriter {
         }
     }
 
-    private void writeNow(Collection<SinkRecord> records) {
-        if (!waiting.isEmpty()) {
-            records.stream().map(Progress::partition).distinct().forEach(waiting::noteArrival);
-        }
-        if (!records.isEmpty()) {
-            waiting.noteActivity();
-        }
-        writer.write(records);
-        if (!records.isEmpty()) {
-            waiting.noteActivity();
-        }
-    }
-
     /** A task with nothing to write outlasts any outage. */
     private void check() {
         try {
             partitions.reload();
-            Optional.ofNullable(writer.histories()).ifPresent(Histories::addIndexes);
+            Optional.ofNullable(parts.histories()).ifPresent(Histories::addIndexes);
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
             if (reports != null) {
                 // Retired rows may go without any record, which would look like a table that someone has emptied.
                 reports.update(ownTopics.stream()
-                        .filter(topic -> !writer.replacement().hasRetiredRows(topic))
+                        .filter(topic -> !parts.replacement().hasRetiredRows(topic))
                         .collect(Collectors.toSet()));
             }
         } catch (JdbiException e) {
@@ -375,7 +360,8 @@ public final class Sink implements TableWriter {
     }
 
     private RetriableException retry(JdbiException failure, long tookMs) {
-        Text table = writer.takeFailedTable();
+        Text table = Objects.requireNonNullElse(
+                parts.rows().takeFailedTable(), parts.transactions().takeFailedTable());
         if (!database.isTransient(failure) && !hadLostOffsetsTable()) {
             throw database.failed(Text.of(FAILED, table), failure);
         }

@@ -12,7 +12,6 @@ import dev.millrace.rows.contract.problem.Text;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -72,24 +71,6 @@ final class Transactions {
     @Nullable
     Refusal write(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers) {
         return run(offsets, rows, defers, database::startTransaction);
-    }
-
-    /** Finds the first refused row of a refused transaction by halving, and commits nothing. */
-    Map.@Nullable Entry<SinkRow, Refusal> firstRefused(List<SinkRow> rows, boolean defers) {
-        Map.Entry<SinkRow, Refusal> found = null;
-        int taken = 0;
-        int refused = rows.size() + 1;
-        while (refused - taken > 1) {
-            int count = Math.min(2 * taken + 1, (taken + refused) / 2);
-            Refusal refusal = run(handle -> {}, rows.subList(0, count), defers, this::startTrial);
-            if (refusal == null) {
-                taken = count;
-            } else {
-                refused = count;
-                found = Map.entry(rows.get(count - 1), refusal);
-            }
-        }
-        return found;
     }
 
     /** Starts a transaction that is rolled back at its end. */

@@ -1,12 +1,11 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.RowException;
-import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter.Outcome;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
@@ -14,15 +13,20 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the rows that wait for a foreign key, or sets them aside. The {@link SinkWriter} handles all other refusals, as for a batch. */
-record WaitingRetries(
-        SinkWriter writer,
-        Database database,
-        RowMaker rows,
-        Transactions transactions,
-        Partitions partitions,
-        BadRecords badRecords)
-        implements WaitingWriter {
+/** Writes the rows that wait for a foreign key, or sets them aside. Task's thread only. */
+record WaitingRetries(SinkParts parts) implements WaitingWriter {
+
+    /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
+    void run() {
+        try {
+            parts.waiting().retry(this);
+            parts.badRecords().endBatch();
+        } catch (RowPreparer.TablesChangedException e) {
+            parts.rows().forget();
+        } catch (SinkOffsets.MovedException e) {
+            parts.partitions().reload();
+        }
+    }
 
     @Override
     public Outcome write(List<SinkRow> changes, List<WaitingRow> done) {
@@ -35,7 +39,8 @@ record WaitingRetries(
 
     private @Nullable Refusal attempt(List<SinkRow> changes, List<WaitingRow> done) {
         List<SinkRecord> records = done.stream().map(WaitingRow::record).toList();
-        return writer.attempt(handle -> partitions.endWait(handle, records), changes, true);
+        return parts.checkingTables(() ->
+                parts.transactions().write(handle -> parts.partitions().endWait(handle, records), changes, true));
     }
 
     @Override
@@ -45,20 +50,20 @@ record WaitingRetries(
             return true;
         }
         if (!refusal.byForeignKey()) {
-            writer.checkTables();
-            writer.refuse(row.record(), row.row(), refusal);
+            parts.refuse(row.record(), row.row(), refusal);
         } else if (overdue) {
-            writer.suspendFor(row.row(), refusal);
+            parts.rows().suspendConstraints(row.row(), refusal);
             String reason = Objects.requireNonNullElseGet(
                     row.explain(),
-                    () -> transactions.explain(row.row(), refusal).toString());
-            badRecords.setAside(
-                    row.record(),
-                    Text.format(
-                            "{}, and no record has changed that within {foreign.key.wait.ms}{}",
-                            Printable.line(reason),
-                            row.remedy()),
-                    database.shown(refusal.cause()));
+                    () -> parts.transactions().explain(row.row(), refusal).toString());
+            parts.badRecords()
+                    .setAside(
+                            row.record(),
+                            Text.format(
+                                    "{}, and no record has changed that within {foreign.key.wait.ms}{}",
+                                    Printable.line(reason),
+                                    row.remedy()),
+                            parts.database().shown(refusal.cause()));
         } else {
             return false;
         }
@@ -69,9 +74,9 @@ record WaitingRetries(
     @Override
     public @Nullable SinkRow remake(WaitingRow row) {
         try {
-            return rows.make(row.record());
+            return parts.rows().remake(row.record());
         } catch (RowException e) {
-            badRecords.setAside(row.record(), e, e);
+            parts.badRecords().setAside(row.record(), e, e);
             attempt(List.of(), List.of(row));
             return null;
         }

@@ -148,11 +148,9 @@ final class Attempt {
                 rows.add(row.row().clearing(List.copyOf(cleared)));
             }
         }
-        Map<TableName, Integer> depths = new HashMap<>();
-        for (int i = 0; i < tables.size(); i++) {
-            firm.forEach(key -> depths.merge(key.child(), depths.getOrDefault(key.parent(), 0) + 1, Math::max));
-        }
-        deletes.sort(Comparator.comparing(row -> depths.getOrDefault(row.table(), 0)));
+        Map<TableName, Integer> ranks = tables.stream()
+                .collect(Collectors.toMap(table -> table, table -> foreignKeys.rankOf(table, firm::contains)));
+        deletes.sort(Comparator.comparing(row -> ranks.get(row.table())));
         Collections.reverse(deletes);
         deletes.forEach(row -> rows.add(row.row()));
         write(rows, deletes);

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class ForeignKeys {
 
     private final Database database;
     private final Map<TableName, List<ForeignKey>> byTable = new HashMap<>();
+    private final Map<TableName, Integer> ranks = new HashMap<>();
     private @Nullable List<ForeignKey> all;
 
     public ForeignKeys(Database database) {
@@ -36,6 +38,7 @@ public final class ForeignKeys {
     public void forget() {
         all = null;
         byTable.clear();
+        ranks.clear();
     }
 
     /** Returns the keys from and to a table. */
@@ -50,6 +53,27 @@ public final class ForeignKeys {
                         .filter(key ->
                                 key.child().equals(wanted) || key.parent().equals(wanted))
                         .toList());
+    }
+
+    /**
+     * Returns a table's place in the order of writes: parents have a lower rank than their children, and the tables of a cycle have the same.
+     * Deletes go in the reverse order.
+     */
+    public int rankOf(TableName table) {
+        return ranks.computeIfAbsent(table, absent -> rankOf(table, key -> true));
+    }
+
+    /** The rank is the number of tables that the counting keys lead to, with the table itself. */
+    int rankOf(TableName table, Predicate<ForeignKey> counts) {
+        List<TableName> found = new ArrayList<>(List.of(table));
+        for (int i = 0; i < found.size(); i++) {
+            for (ForeignKey key : of(found.get(i))) {
+                if (key.child().equals(found.get(i)) && counts.test(key) && !found.contains(key.parent())) {
+                    found.add(key.parent());
+                }
+            }
+        }
+        return found.size();
     }
 
     List<Link> links(SinkRow row) {

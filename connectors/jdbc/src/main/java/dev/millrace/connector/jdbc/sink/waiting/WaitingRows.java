@@ -39,6 +39,7 @@ public final class WaitingRows implements AutoCloseable {
     private final Set<TableName> warned = new HashSet<>();
     private long attemptMs;
     private long pauseEndMs;
+    private boolean areStale;
 
     /**
      * Joins the other tasks of a connector.
@@ -154,6 +155,10 @@ public final class WaitingRows implements AutoCloseable {
 
     /** Writes the rows that can be written by now, and sets those aside that have waited long enough, if an attempt is due. */
     public void retry(WaitingWriter writer) {
+        if (areStale) {
+            remake(writer);
+            areStale = false;
+        }
         long nowMs = clockMs.getAsLong();
         if (own.isEmpty() || nowMs < pauseEndMs || (room.activeMs < attemptMs && nowMs - attemptMs < QUIET_PAUSE_MS)) {
             return;
@@ -223,8 +228,12 @@ public final class WaitingRows implements AutoCloseable {
                         nowMs);
     }
 
-    /** Makes the rows again after their tables have changed. */
-    public void remake(WaitingWriter writer) {
+    /** Has the rows made again before their next attempt. */
+    public void onTablesChanged() {
+        areStale = true;
+    }
+
+    private void remake(WaitingWriter writer) {
         foreignKeys.forget();
         whileUnchanged(() -> {
             for (WaitingPartition partition : own.values()) {

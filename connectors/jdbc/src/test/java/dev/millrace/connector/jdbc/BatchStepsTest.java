@@ -18,7 +18,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SinkWriterTest {
+class BatchStepsTest {
 
     private final TestSink sink = TestSink.onH2("");
     private final Worker tolerant = Worker.tolerant();

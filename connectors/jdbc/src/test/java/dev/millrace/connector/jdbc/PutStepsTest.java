@@ -6,21 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.sink.Sink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A task under load. Its first batch is written at once, and the next ones behind. */
-class WriteBehindTest {
+/** A task under load. Its first batch is written at once, and the next ones are gathered. */
+class PutStepsTest {
 
     private static final int BATCH = 250;
 
@@ -231,6 +234,25 @@ class WriteBehindTest {
         task.put(List.of());
         assertThat(rows()).isEqualTo(BATCH);
         assertThat(worker.setAside).isEmpty();
+    }
+
+    @Test
+    void a_delete_of_a_mirror_that_cascades_asks_for_a_verification_also_under_load() {
+        sink.database.execute("CREATE TABLE parts (id BIGINT REFERENCES orders ON DELETE CASCADE)");
+        Worker worker = Worker.strict();
+        worker.mirrored = Set.of("orders");
+        JdbcSinkTask task = start(
+                worker, "pk.mode", "record_key", "pk.fields", "id", "insert.mode", "upsert", "delete.enabled", "true");
+        sink.database.execute("INSERT INTO parts VALUES 7");
+        List<SinkRecord> batch = new ArrayList<>(batch(1));
+        batch.add(Worker.record(2 * BATCH, Schema.INT64_SCHEMA, 7L, null, null));
+
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            task.put(batch);
+            task.flush(Map.of());
+
+            assertThat(warnings.lines()).singleElement().asString().contains("cascades before the rest");
+        }
     }
 
     @Test

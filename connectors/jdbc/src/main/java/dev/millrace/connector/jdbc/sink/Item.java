@@ -1,0 +1,19 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** A record and its row. A record without a row has failed, defines a table or deletes nothing, and only moves the offset. */
+record Item(SinkRecord record, @Nullable SinkRow row) {
+
+    static List<SinkRecord> records(List<Item> items) {
+        return items.stream().map(Item::record).toList();
+    }
+
+    static List<SinkRow> rows(List<Item> items) {
+        return items.stream().map(Item::row).filter(Objects::nonNull).toList();
+    }
+}
