@@ -28,15 +28,15 @@ enum BrokenRule {
             "deletes.next();"),
     ENDS_ROUND_EARLY(
             WHOLE_STATES, "streams.runtime.StepDriver", "!tasks.haveReached(requireNonNull(round).ends()) ||", ""),
-    COMMITS_EACH_CHUNK(WHOLE_STATES, "connector.jdbc.sink.StepWriter", "return isLast;", """
-            if (!isLast) {
-                running.run();
-                running = () -> {};
+    COMMITS_EACH_CHUNK(WHOLE_STATES, "connector.jdbc.sink.StepWriter", "void send() {", """
+            void send() {
+                sendPart();
+                await();
                 transaction().commit();
-                parts.database.createTablesIn(null);
+                parts.database().createTablesIn(null);
                 transaction = null;
             }
-            return isLast;
+            void sendPart() {
             """),
     IGNORES_MOVED_OFFSETS(WHOLE_STATES, "connector.jdbc.sink.SinkOffsets", """
             if (to.size() > 1 && dialect.countsRowsOfBatches()) {
@@ -45,12 +45,12 @@ enum BrokenRule {
             } else if (update.executeUpdate() != 1)
             """, "if (update.executeUpdate() < 0)"),
     EMPTIES_TABLE_BEFORE_STEP(WHOLE_STATES, "connector.jdbc.sink.Replacement", """
-                    if (isOfStep && store().read().containsKey(topic)) {
+                    if (isAtPosition && store().read().containsKey(topic)) {
                         warnOfParts(topic);
                     }
                 }
                 seen.add(topic);
-                if (!isOfStep) {
+                if (!isAtPosition) {
                     deleteAtOnce(topic);
                 }
             }
@@ -103,7 +103,7 @@ enum BrokenRule {
     // The product has had these defects. A seed's steps shift with each change of the code, so the defects are kept in
     // place of their seeds.
     CHANGES_TABLE_OF_OPEN_LOAD(
-            HEALING, "connector.jdbc.sink.SinkWriter", "database.createsTablesInTransaction()", "false"),
+            HEALING, "connector.jdbc.sink.StepAttempts", "given.restarts() == 0 || hasAlteredNewTable", "false"),
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.LogFollower",

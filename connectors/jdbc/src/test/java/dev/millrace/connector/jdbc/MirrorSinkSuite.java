@@ -493,6 +493,40 @@ abstract class MirrorSinkSuite {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"column", "larger numbers", "wider type", "other type", "name of the key", "key", "all"})
+    void a_first_load_is_written_once_while_its_table_changes(String change) {
+        source("id int primary key, v int", "(1, 4), (2, 4), (3, 4)");
+        if (Set.of("column", "all").contains(change)) {
+            source("id int primary key, v int, n int", "(1, 5, 1), (2, 5, 1), (3, 5, 1)");
+        }
+        if (Set.of("larger numbers", "all").contains(change)) {
+            source("id int primary key, v bigint", "(1, 5), (2, 5), (3, 5000000000)");
+        }
+        if (Set.of("wider type", "all").contains(change)) {
+            source("id int primary key, v varchar(9)", "(1, 'a'), (2, 'b'), (3, 'c')");
+        }
+        if (Set.of("other type", "all").contains(change)) {
+            source("id int primary key, v date", "(1, '2020-01-06'), (2, null), (3, null)");
+        }
+        if (change.equals("name of the key")) {
+            source("code int primary key, v int", "(1, 7), (2, 7), (3, 7)");
+        }
+        if (Set.of("key", "all").contains(change)) {
+            rekey();
+        }
+        var batches = new AtomicInteger();
+
+        assertThat(step(batches::incrementAndGet)).as("is whole").isTrue();
+
+        assertThat(rows("select * from t"))
+                .containsExactlyInAnyOrderElementsOf(Copy.texts(copy.from, "select * from t"));
+        assertThatThrownBy(() -> rows("select * from t_old")).isNotNull();
+        if (kind == TestDatabase.POSTGRESQL) {
+            assertThat(batches).hasValue((copy.topics.get("t").size() + 1) / 2);
+        }
+    }
+
     @Test
     void a_step_with_another_type_keeps_the_rows_that_do_not_come_again() {
         source("id int primary key, v int", "(1, 5), (2, 6)");

@@ -174,6 +174,21 @@ class StepWriterTest {
         }
 
         @Test
+        void a_step_that_follows_a_refused_one_is_ordered_at_once() {
+            start(1, "create table t (id int primary key, v int check (v > 0))");
+            assertThatThrownBy(() -> step("t1=1 t2=1 t3=1 t4=-1")).isInstanceOf(RetriableException.class);
+            add("t4=1");
+            var next = new TestStep(due, 0);
+            worker.step = next;
+
+            task.put(due.subList(0, 1));
+
+            assertThat(next.wantsRestart).isTrue();
+            step("t5=1");
+            assertThat(rows("t")).hasSize(5);
+        }
+
+        @Test
         void a_row_with_fewer_fields_leaves_the_others_of_the_row_before() {
             start(1, "create table t (id int primary key, v int check (v > 0), note int)");
             Struct wide = Feed.struct("id", 1, "v", 1, "note", 7);

@@ -80,6 +80,7 @@ public final class Database implements AutoCloseable {
     private volatile @Nullable LongTransaction creating;
 
     private boolean isCreatingTable;
+    private boolean isOfNewTable;
 
     private Database(ConnectionConfig config, int idleTimeoutMs, @Nullable Contact contact) {
         this.isWatched = contact != null;
@@ -243,9 +244,21 @@ public final class Database implements AutoCloseable {
         creating = transaction;
     }
 
-    /** Returns whether a rollback would take the new tables with it. */
-    public boolean createsTablesInTransaction() {
-        return creating != null;
+    /** Notes that the table of a topic has just been created. */
+    public void onCreated(String topic) {
+        if (creating != null && isCreatingTable) {
+            creating.newTopics.add(topic);
+        }
+    }
+
+    /** Returns whether the open transaction has created the table of a topic, so that no reader sees that table yet. */
+    public boolean isNew(String topic) {
+        return creating != null && creating.newTopics.contains(topic);
+    }
+
+    /** Names the topic whose table the next definitions concern; null for none. Those of a {@linkplain #isNew new} table run within its transaction. */
+    public void setTopic(@Nullable String topic) {
+        isOfNewTable = topic != null && isNew(topic);
     }
 
     /** Returns the open {@link LongTransaction}, if there is one. For work on the database's thread. */
@@ -364,7 +377,7 @@ public final class Database implements AutoCloseable {
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {
-        if (creating != null && isCreatingTable) {
+        if (creating != null && (isCreatingTable || isOfNewTable)) {
             return creating.start(work, true);
         }
         return thread.start(() -> {

@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.HandleConsumer;
@@ -28,6 +30,7 @@ public final class LongTransaction {
     private final Handle handle;
     private volatile boolean isOpen = true;
     final Deque<Runnable> undos = new ArrayDeque<>();
+    final Set<String> newTopics = new HashSet<>();
     int newTables;
 
     LongTransaction(Database database, Handle handle) {

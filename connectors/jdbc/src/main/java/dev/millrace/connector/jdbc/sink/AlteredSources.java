@@ -90,6 +90,10 @@ final class AlteredSources {
         return !changes.isEmpty() || !renamed.isEmpty();
     }
 
+    boolean hasChangeOf(String topic) {
+        return changes.containsKey(topic);
+    }
+
     /** Returns the number of changes for which the step has started over. */
     int followed() {
         return followed;
@@ -116,7 +120,7 @@ final class AlteredSources {
             return true;
         }
         String cause = "its source has another " + (HeaderText.of(record, Mirror.REKEYED) == null ? "type" : "key");
-        return replace(record, keepsValues ? null : cause);
+        return replace(record, keepsValues || database.isNew(topic) ? null : cause);
     }
 
     /** Renames a table at once. If another record then asks for another name, the later one of the two begins a shadow. */
@@ -135,7 +139,7 @@ final class AlteredSources {
     /**
      * Begins a shadow for the rows from a record on, and returns false if its table can't have one.
      *
-     * @param causeToArchive null if the new rows have all values of the former ones
+     * @param causeToArchive null if the new rows have all values of the former ones, or no reader has seen those
      */
     private boolean replace(SinkRecord first, @Nullable String causeToArchive) {
         Change earlier = changes.get(first.originalTopic());

@@ -99,7 +99,7 @@ final class BatchSteps {
                     .convert(
                             records,
                             false,
-                            (record, alteration) -> alterations.add(alteration),
+                            alterations::add,
                             (record, error) -> parts.badRecords().refuse(record, error, error),
                             items::add);
         } catch (ConnectException e) {

@@ -24,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -110,35 +109,27 @@ final class OrderedStep {
     }
 
     List<Item> itemsOf(List<SinkRecord> batch) {
-        if (phase != Phase.PREPARING) {
-            return itemsOf(batch, (record, error) -> {
-                if (!isLeftOut(record)) {
-                    parts.badRecords().refuse(record, error, error);
-                    writer.keepAlive();
-                }
-            });
+        if (phase == Phase.PREPARING) {
+            List<Item> items =
+                    parts.rows().prepare(owner.fresh(batch), owner.isAtPosition(), this::follow, (record, error) -> {});
+            items.forEach(item -> noteColumns(item.row()));
+            return items;
         }
-        List<SinkRecord> fresh = owner.fresh(batch);
-        while (true) {
-            try {
-                List<Item> items = itemsOf(fresh, (record, error) -> {});
-                items.forEach(item -> noteColumns(item.row()));
-                return items;
-            } catch (RowPreparer.TablesChangedException e) {
-                parts.rows().forget();
-            }
-        }
-    }
-
-    private List<Item> itemsOf(List<SinkRecord> records, BiConsumer<SinkRecord, RowException> onBad) {
-        List<Item> items = new ArrayList<>(records.size());
-        parts.rows().convert(records, owner.isAtPosition(), this::follow, onBad, items::add);
+        List<Item> items = new ArrayList<>(batch.size());
+        parts.rows().convert(batch, owner.isAtPosition(), this::follow, this::refuse, items::add);
         return items;
     }
 
+    private void refuse(SinkRecord record, RowException error) {
+        if (!isLeftOut(record)) {
+            parts.badRecords().refuse(record, error, error);
+            writer.keepAlive();
+        }
+    }
+
     /** Only a step that ends at a position has all the rows that a source sends again after a change of its table. */
-    private void follow(SinkRecord record, AlterationException alteration) {
-        boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(alteration, record);
+    private void follow(AlterationException alteration) {
+        boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(alteration);
         parts.rows().forget();
         throw staysWhole
                 ? new RowPreparer.TablesChangedException()

@@ -236,6 +236,14 @@ final class Partitions {
         return offsets == null ? null : offsets.retiredRows();
     }
 
+    /** Returns whether this task has just one partition of a topic. */
+    boolean hasOnePartitionOf(String topic) {
+        return progress.partitions().stream()
+                        .filter(partition -> partition.topic().equals(topic))
+                        .count()
+                == 1;
+    }
+
     /** Returns whether one of this task's partitions of a topic has written records. */
     boolean hasMarkOf(String topic) {
         return progress.partitions().stream()

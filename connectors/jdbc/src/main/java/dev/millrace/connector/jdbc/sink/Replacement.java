@@ -106,8 +106,13 @@ final class Replacement {
     }
 
     /** See {@link AlteredSources#follow}. */
-    boolean follow(AlterationException alteration, SinkRecord record) {
-        return altered.follow(alteration, record);
+    boolean follow(AlterationException alteration) {
+        return altered.follow(alteration, alteration.record());
+    }
+
+    /** Returns whether {@link #absorbs} must see each record of a topic. */
+    boolean mayAbsorb(String topic) {
+        return !due.isEmpty() || altered.hasChangeOf(topic);
     }
 
     /** See {@link AlteredSources#followed}. */

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
@@ -41,6 +42,7 @@ final class RowPreparer {
         }
     }
 
+    private final Database database;
     private final Tables tables;
     private final RowMaker rows;
     private final NetChanges net;
@@ -55,12 +57,14 @@ final class RowPreparer {
     private @Nullable String failedTopic;
 
     RowPreparer(
+            Database database,
             Tables tables,
             RowMaker rows,
             NetChanges net,
             WaitingRows waiting,
             Replacement replacement,
             @Nullable Histories histories) {
+        this.database = database;
         this.tables = tables;
         this.rows = rows;
         this.net = net;
@@ -82,25 +86,43 @@ final class RowPreparer {
         begin(records);
         try {
             for (SinkRecord record : records) {
-                items.add(convert(record, isAtPosition));
+                items.add(itemOf(record, isAtPosition));
                 // The first row has prepared the table for all.
                 if (items.size() == 1
                         && items.getFirst().row() != null
                         && records instanceof ColumnarSinkRecords columns
+                        && !replacement.mayAbsorb(record.originalTopic())
                         && rows.makeAll(columns, record) instanceof RowBlock block) {
                     return Chunk.of(columns, block);
                 }
             }
             return Chunk.of(items);
         } finally {
-            rows.expect(List.of());
+            end();
+        }
+    }
+
+    /** Converts records again and again, until they change their tables no more. See {@link #convert}. */
+    List<Item> prepare(
+            List<SinkRecord> records,
+            boolean isAtPosition,
+            Consumer<AlterationException> onAlteration,
+            BiConsumer<SinkRecord, RowException> onBad) {
+        while (true) {
+            List<Item> items = new ArrayList<>(records.size());
+            try {
+                convert(records, isAtPosition, onAlteration, onBad, items::add);
+                return items;
+            } catch (TablesChangedException e) {
+                forget();
+            }
         }
     }
 
     /**
      * Converts records of which some may not fit their tables. A column grows where a value needs it.
      *
-     * @param onAlteration takes each record that needs its table altered. That record and the later ones of its partition get no item
+     * @param onAlteration takes each alteration that a record needs. That record and the later ones of its partition get no item
      * @param onBad takes each record that makes no row
      * @param onItem takes the items in their order
      * @throws TablesChangedException if the records must be converted again
@@ -108,29 +130,32 @@ final class RowPreparer {
     void convert(
             List<SinkRecord> records,
             boolean isAtPosition,
-            BiConsumer<SinkRecord, AlterationException> onAlteration,
+            Consumer<AlterationException> onAlteration,
             BiConsumer<SinkRecord, RowException> onBad,
             Consumer<Item> onItem) {
         Set<TopicPartition> altered = new HashSet<>();
         begin(records);
-        for (SinkRecord record : records) {
-            try {
-                if (altered.isEmpty() || !altered.contains(Progress.partition(record))) {
-                    onItem.accept(convert(record, isAtPosition));
+        try {
+            for (SinkRecord record : records) {
+                try {
+                    if (altered.isEmpty() || !altered.contains(Progress.partition(record))) {
+                        onItem.accept(itemOf(record, isAtPosition));
+                    }
+                } catch (AlterationException e) {
+                    altered.add(Progress.partition(record));
+                    onAlteration.accept(e);
+                } catch (RowException e) {
+                    checkTables();
+                    growFor(record);
+                    if (!e.isOfValue() || !isDeleteOfRefusedRow(record, isAtPosition)) {
+                        onBad.accept(record, e);
+                    }
+                    onItem.accept(new Item(record, null));
                 }
-            } catch (AlterationException e) {
-                altered.add(Progress.partition(record));
-                onAlteration.accept(record, e);
-            } catch (RowException e) {
-                checkTables();
-                growFor(record);
-                if (!e.isOfValue() || !isDeleteOfRefusedRow(record, isAtPosition)) {
-                    onBad.accept(record, e);
-                }
-                onItem.accept(new Item(record, null));
             }
+        } finally {
+            end();
         }
-        rows.expect(List.of());
     }
 
     private void begin(List<SinkRecord> records) {
@@ -139,9 +164,17 @@ final class RowPreparer {
         rows.expect(records);
     }
 
-    private Item convert(SinkRecord record, boolean isAtPosition) throws RowException {
+    private void end() {
+        rows.expect(List.of());
+        database.setTopic(null);
+    }
+
+    private Item itemOf(SinkRecord record, boolean isAtPosition) throws RowException {
+        database.setTopic(record.originalTopic());
         try {
             return new Item(record, rowOf(record, isAtPosition));
+        } catch (AlterationException e) {
+            throw e.of(record);
         } catch (ConnectException e) {
             checkTables();
             throw Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());

@@ -52,7 +52,7 @@ record SinkParts(
                 database,
                 config,
                 host,
-                new RowPreparer(tables, maker, net, waiting, replacement, histories),
+                new RowPreparer(database, tables, maker, net, waiting, replacement, histories),
                 new Transactions(database, config.batchSize(), histories),
                 net,
                 partitions,

@@ -42,6 +42,12 @@ final class StepAttempts {
     private @Nullable OrderedStep ordered;
     private @Nullable Long parentsDueMs;
 
+    /** Whether the attempt has changed a table that its rollback takes away, so that no later attempt may build on that change. */
+    private boolean hasAlteredNewTable;
+
+    /** Whether a first attempt has failed at records that the worker's next step has too. That step is then ordered at once. */
+    private boolean needsOrder;
+
     StepAttempts(SinkParts parts, StepWriter writer) {
         this.parts = parts;
         this.writer = writer;
@@ -62,6 +68,11 @@ final class StepAttempts {
         if (!given.equals(step)) {
             begin(given, completed);
         }
+        if (ordered == null && isAtPosition() && (needsOrder || wouldLockFile(given))) {
+            rollBack();
+            given.restart();
+            return false;
+        }
         try {
             boolean isComplete = ordered == null ? stream(given, batch) : order(ordered, given, batch);
             if (isComplete) {
@@ -77,11 +88,19 @@ final class StepAttempts {
         }
     }
 
+    /** An embedded database would stay locked while the source is read. */
+    private boolean wouldLockFile(SinkStep given) {
+        JdbcSinkConfig config = parts.config();
+        return given.isOpenEnded()
+                && config.dialect().traits(config.connection().url()).contains(Trait.IN_PROCESS);
+    }
+
     private void begin(SinkStep given, Set<String> completed) {
         rollBack();
-        if (given.restarts() == 0) {
+        if (given.restarts() == 0 || hasAlteredNewTable) {
             replacement.discard();
         }
+        hasAlteredNewTable = false;
         replacement.onAttempt(completed);
         Optional.ofNullable(parts.histories()).ifPresent(histories -> histories.onAttempt(completed));
         step = given;
@@ -109,29 +128,46 @@ final class StepAttempts {
 
     /** The tables of a first load are created within its transaction where that works, so that no reader finds them empty. */
     private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
-        JdbcSinkConfig config = parts.config();
-        if (current.isOpenEnded()
-                && config.dialect().traits(config.connection().url()).contains(Trait.IN_PROCESS)) {
-            throw new GivenUpException("the file would be locked while the source is read", false);
-        }
         long newPartitions = batch.stream()
                 .filter(record -> record.originalKafkaOffset() == 0)
                 .count();
         boolean mayBeLoad =
                 current.isOpenEnded() || (newPartitions > 0 && newPartitions <= LongTransaction.NEW_TABLES_MAX);
-        if (mayBeLoad && config.dialect().altersInTransactions() && !replacement.isActive()) {
+        if (mayBeLoad && parts.config().dialect().altersInTransactions() && !replacement.isActive()) {
             parts.database().createTablesIn(writer.transaction());
             parts.database().ifRolledBack(parts.rows()::forget);
         }
     }
 
     private Chunk chunkOf(List<SinkRecord> batch) {
-        boolean isAllFresh = !replacement.isActive() && parts.partitions().continueWith(batch);
+        List<SinkRecord> fresh = parts.partitions().continueWith(batch) ? batch : fresh(batch);
         try {
-            return parts.rows().chunkOf(isAllFresh ? batch : fresh(batch), isAtPosition());
+            return parts.rows().chunkOf(fresh, isAtPosition());
         } catch (RowException | AlterationException e) {
-            throw new GivenUpException("a record does not fit its table", false);
+            if (!writer.isEmpty()) { // These rows are made for their tables as they are now.
+                writer.send();
+                writer.await();
+            }
+            return Chunk.of(parts.rows().prepare(fresh, isAtPosition(), this::alterNewTable, (record, error) -> {
+                throw new GivenUpException("a record makes no row", false);
+            }));
         }
+    }
+
+    /**
+     * Alters a table within the transaction that has created it, so that a first load need not start over. That would lock out the readers of
+     * any other table. And in a topic of several partitions, the records from before and after the change come in any order.
+     */
+    private void alterNewTable(AlterationException alteration) {
+        String topic = alteration.record().originalTopic();
+        if (parts.database().isNew(topic) && parts.partitions().hasOnePartitionOf(topic)) {
+            int before = replacement.followedChanges();
+            hasAlteredNewTable = true;
+            if (replacement.follow(alteration) && replacement.followedChanges() > before) {
+                throw new RowPreparer.TablesChangedException();
+            }
+        }
+        throw new GivenUpException("a table must be altered", false);
     }
 
     /** Returns the records that are not written yet. They may reveal that a stored offset belongs to an earlier topic. */
@@ -165,6 +201,7 @@ final class StepAttempts {
         }
         if (isAtPosition()) {
             parentsDueMs = null;
+            needsOrder = false;
             parts.badRecords().endStep();
         }
         end();
@@ -199,7 +236,11 @@ final class StepAttempts {
         } else if (!(cause instanceof GivenUpException || cause instanceof LongTransaction.EndedException)) {
             throw cause;
         }
-        if (cause instanceof GivenUpException e && e.splits) {
+        boolean splits = cause instanceof GivenUpException e && e.splits && !hasAlteredNewTable;
+        if (!(failed instanceof HeldStep)) {
+            needsOrder = !splits && (needsOrder || cause instanceof GivenUpException);
+        }
+        if (splits) {
             failed.split(String.valueOf(cause.getMessage()));
         } else if (failed.restarts() - replacement.followedChanges() >= RESTARTS_MAX) {
             throw new RetriableException(

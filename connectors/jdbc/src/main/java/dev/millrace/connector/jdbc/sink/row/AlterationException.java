@@ -1,5 +1,9 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import java.util.Objects;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
 /** A record needs a change of its table that earlier records would not fit. The caller writes those first. */
 public final class AlterationException extends RuntimeException {
 
@@ -13,11 +17,22 @@ public final class AlterationException extends RuntimeException {
 
     private final transient Runnable alteration;
     private final Kind kind;
+    private transient @Nullable SinkRecord record;
 
     AlterationException(Kind kind, Runnable alteration) {
         super("a table must be altered", null, false, false);
         this.alteration = alteration;
         this.kind = kind;
+    }
+
+    /** Names the record as the worker has delivered it. */
+    public AlterationException of(SinkRecord delivered) {
+        record = delivered;
+        return this;
+    }
+
+    public SinkRecord record() {
+        return Objects.requireNonNull(record, "the record is not named yet");
     }
 
     public Kind kind() {

@@ -141,6 +141,7 @@ public final class Alterations {
         if (table == null) {
             throw Code.MISSING_TABLE.error("table {} was created and can't be found; see {table.name.format}", name);
         }
+        database.onCreated(shape.record().originalTopic());
         tables.onUsed(table, shape.record());
         if (!groups.isEmpty()) {
             new KeyIndexes(database).create(table, groups);

@@ -65,7 +65,8 @@ public final class ColumnGrowth {
     /** The tables and columns that could not grow. */
     private final Set<List<Object>> fixed = new HashSet<>();
 
-    private final Set<List<Object>> warned = new HashSet<>();
+    /** By table and column, the types of the source that the column has left behind, or can't take. They cause no further warning. */
+    private final Set<List<Object>> passedTypes = new HashSet<>();
 
     /** The database's reasons, by table and column. */
     private final Map<List<Object>, String> refusals = new HashMap<>();
@@ -145,9 +146,16 @@ public final class ColumnGrowth {
         if (made.sourceType().isEmpty() || ofSource.type().equals(made.sourceType())) {
             return false;
         }
-        boolean isWider = engine.fragments().isType(ofSource.type())
-                && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
-        if (!isWider && !isHistory(table) && warned.add(List.of(table, column.name(), ofSource.type()))) {
+        List<Object> sourceType = List.of(table, column.name(), ofSource.type());
+        ColumnType wanted = engine.fragments().isType(ofSource.type())
+                ? engine.dialect().types().existing(ofSource.type())
+                : null;
+        // Two types may hold each other, as text and varchar do. A batch with rows of both would change the column back
+        // and forth.
+        boolean isWider = wanted != null
+                && types.holds(wanted, column.type())
+                && !(passedTypes.contains(sourceType) && types.holds(column.type(), wanted));
+        if (!isWider && !isHistory(table) && passedTypes.add(sourceType)) {
             Code.TABLE_MISMATCH.warn(
                     "Column {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
                     statements.terms().of(table, column.name()),
@@ -197,8 +205,7 @@ public final class ColumnGrowth {
                 if (!column.type().equals(MadeColumn.ANNOUNCED)) {
                     columns.add(column);
                 } else if (present != null) {
-                    statements.database().rollBack();
-                    statements.database().run(handle -> engine.finishWidening(handle, name, present));
+                    statements.database().transaction(handle -> engine.finishWidening(handle, name, present));
                     columns.add(column.with(present.type().name()));
                 }
             }
@@ -240,7 +247,7 @@ public final class ColumnGrowth {
         }
         if (wider != null && widen(table, column, wider, ofSource)) {
             // A step that starts over brings the rows of the former type again.
-            warned.add(List.of(table, column.name(), made.sourceType()));
+            passedTypes.add(List.of(table, column.name(), made.sourceType()));
             return true;
         }
         return (wider != null || need.isChanged()) && fixed.add(List.of(table, column.name()));
