@@ -1,6 +1,6 @@
 package dev.millrace.operations.cluster;
 
-import java.util.Comparator;
+import dev.millrace.connect.health.DiskSpace;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,18 +37,11 @@ public record LogSizes(Map<Integer, Map<String, LogDirDescription>> dirsByBroker
         return null;
     }
 
-    /** The space on the volume of a log folder. */
-    public record Disk(long usableBytes, long totalBytes) {}
-
-    /** Returns the volume with the least free space of each broker that reports one. */
-    public Map<Integer, Disk> disks() {
-        Map<Integer, Disk> disks = new TreeMap<>();
-        dirsByBroker.forEach((broker, dirs) -> dirs.values().stream()
-                .filter(dir -> dir.usableBytes().isPresent() && dir.totalBytes().isPresent())
-                .map(dir -> new Disk(
-                        dir.usableBytes().orElseThrow(), dir.totalBytes().orElseThrow()))
-                .min(Comparator.comparingLong(Disk::usableBytes))
-                .ifPresent(disk -> disks.put(broker, disk)));
+    /** Returns the disk with the least space of each broker that reports one. */
+    public Map<Integer, DiskSpace> disks() {
+        Map<Integer, DiskSpace> disks = new TreeMap<>();
+        dirsByBroker.forEach((broker, dirs) ->
+                DiskSpace.worst(DiskSpace.of(broker, dirs.values())).ifPresent(disk -> disks.put(broker, disk)));
         return disks;
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.operations.cluster.shared;
 
+import dev.millrace.connect.health.DiskSpace;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.operations.cluster.LogSizes;
@@ -28,7 +29,7 @@ public final class SharedNodes {
             ClusterStatus status,
             boolean counted,
             Map<Integer, Long> sizeBytes,
-            Map<Integer, LogSizes.Disk> disks,
+            Map<Integer, DiskSpace> disks,
             List<QuorumReplica> quorum,
             long ageMs) {}
 
