@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.deploy.DeploymentCache;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
@@ -87,6 +88,7 @@ public final class RunningWorker implements AutoCloseable {
     private final OffsetRequests offsetRequests;
     private final JobState jobState;
     private final RestingWriters restingWriters;
+    private final DeploymentCache deployments = new DeploymentCache();
     private volatile @Nullable CodeStore code;
     private volatile @Nullable Supplier<Deployment> localDeployment;
 
@@ -361,6 +363,10 @@ public final class RunningWorker implements AutoCloseable {
 
     public StatusView statuses() {
         return statuses;
+    }
+
+    public DeploymentCache deployments() {
+        return deployments;
     }
 
     /** Names the deployment of this process, which no topic stores. */

@@ -45,7 +45,6 @@ final class Sender {
     private final Map<String, Alerts> alerts = new HashMap<>();
     private final Map<String, Outbox> outboxes = new HashMap<>();
     private final Set<String> unsaved = new HashSet<>();
-    private List<Deployment> deployments = List.of();
     private List<PipelineVerdict> verdicts = List.of();
     private long verdictsMs;
     private boolean isFirst;
@@ -109,7 +108,8 @@ final class Sender {
         Map<String, Sight> sights = Sight.of(worker.worker(), pipeline.claims().keySet());
         // The event of a failure is made at once, and needs its tables then.
         if (nowMs >= verdictsMs || sights.values().stream().anyMatch(sight -> sight.state() == Sight.State.FAILED)) {
-            verdicts = Verdicts.of(worker.worker(), deployments, nowMs);
+            verdicts =
+                    Verdicts.of(worker.worker(), worker.worker().deployments().last(), nowMs);
             verdictsMs = nowMs + VERDICTS_MS;
         }
         verdicts.stream()
@@ -124,7 +124,7 @@ final class Sender {
 
     private void reload() {
         long version = worker.worker().storage().plan().image().version();
-        deployments = new Annotations(worker).deployments();
+        List<Deployment> deployments = new Annotations(worker).deployments(0);
         load();
         pipelines.clear();
         deployments.stream()

@@ -19,19 +19,11 @@ public final class TableWatch implements AutoCloseable {
     private static final long INTERVAL_MS = 1_000;
     private static final long FRESHNESS_MS = 5_000;
     private static final long FRESHNESS_MS_PER_TABLE = 10;
-
-    /** A rollout stores its outline after its configs. */
-    private static final long SETTLING_MS = 12_000;
-
-    private static final long RELOAD_MS = 300_000;
+    private static final long DEPLOYMENTS_AGE_MS_MAX = 300_000;
 
     private final ConnectWorker worker;
     private final LetterWatch letters;
     private final Thread thread = new Thread(null, new Lasting(this::loop), "pipeline-tables", 0, false);
-    private volatile List<Deployment> deployments = List.of();
-    private long planVersion;
-    private long changedMs;
-    private long loadedMs;
     private long judgedMs;
     private int tableCount;
 
@@ -46,11 +38,6 @@ public final class TableWatch implements AutoCloseable {
         watch.thread.setDaemon(true);
         watch.thread.start();
         return watch;
-    }
-
-    /** Returns the deployments as they were last read. Any thread. */
-    public List<Deployment> deployments() {
-        return deployments;
     }
 
     private void loop() {
@@ -82,8 +69,11 @@ public final class TableWatch implements AutoCloseable {
         if (running.storage().plan().image().connectors().isEmpty()) {
             return;
         }
+        Deployment ofRun = running.localDeployment();
+        List<Deployment> deployments =
+                ofRun != null ? List.of(ofRun) : new Annotations(worker).deployments(DEPLOYMENTS_AGE_MS_MAX);
         Map<String, Map<String, Long>> bySink = new HashMap<>();
-        for (PipelineVerdict pipeline : Verdicts.of(running, reload(running, nowMs), nowMs)) {
+        for (PipelineVerdict pipeline : Verdicts.of(running, deployments, nowMs)) {
             for (TableVerdict table : pipeline.name() == null ? List.<TableVerdict>of() : pipeline.tables()) {
                 Map<String, Long> times = bySink.computeIfAbsent(table.part(), first -> new HashMap<>());
                 if (table.verdict() == Verdict.CURRENT || table.verdict() == Verdict.BEHIND) {
@@ -96,18 +86,6 @@ public final class TableWatch implements AutoCloseable {
                 .activities()
                 .onFreshness(
                         bySink, running.storage().plan().image().connectors().keySet());
-    }
-
-    private List<Deployment> reload(RunningWorker running, long nowMs) {
-        Deployment ofRun = running.localDeployment();
-        long version = running.storage().plan().image().version();
-        changedMs = version == planVersion ? changedMs : nowMs;
-        planVersion = version;
-        if (loadedMs - changedMs < SETTLING_MS || nowMs - loadedMs >= RELOAD_MS) {
-            deployments = ofRun != null ? List.of(ofRun) : new Annotations(worker).deployments();
-            loadedMs = nowMs;
-        }
-        return deployments;
     }
 
     @Override

@@ -90,7 +90,7 @@ final class Machine {
         ConnectWorker worker = services.worker();
         return Verdicts.of(
                         worker.worker(),
-                        services.tables().deployments(),
+                        worker.worker().deployments().last(),
                         worker.clock().millis())
                 .stream()
                 .filter(pipeline -> Layout.PIPELINE.equals(pipeline.name()))

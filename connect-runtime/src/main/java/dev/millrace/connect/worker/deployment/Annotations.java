@@ -71,6 +71,12 @@ public record Annotations(ConnectWorker worker) {
         }
     }
 
+    /** Like {@link #deployments()}, but takes the worker's copy if it is younger than this and has the present configs. */
+    public List<Deployment> deployments(long ageMsMax) {
+        long planVersion = worker.worker().storage().plan().image().version();
+        return worker.worker().deployments().get(planVersion, worker.clock().millis(), ageMsMax, this::deployments);
+    }
+
     List<Deployment> deployments(Inventory inventory) {
         Map<String, ConnectCluster.Owner> owners = inventory.owners();
         Map<String, List<String>> claims = inventory.claims();

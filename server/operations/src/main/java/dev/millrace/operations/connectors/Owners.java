@@ -6,7 +6,6 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.preview.RefusedRows;
-import dev.millrace.operations.cluster.shared.SharedCluster;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import java.util.HashMap;
 import java.util.List;
@@ -15,40 +14,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the deployments of a worker's group with their connectors. A call may wait for the brokers. Any thread. */
+/** Describes the connectors of a worker's group by their deployments. A call may wait for the brokers. Any thread. */
 public final class Owners {
-
-    /** Reading the owners costs a consumer and the whole history. They rarely change without a config. */
-    private static final long OWNERS_AGE_MS_MAX = 10_000;
-
-    /** A rollout stores its annotations after its configs. */
-    private static final long SETTLING_MS = 3_000;
+    private static final long AGE_MS_MAX = 10_000;
 
     private final ConnectWorker worker;
 
     /** The names of refused rows, by their sink and positions. They age with the deployments. */
     private final Map<Map.Entry<String, List<RecordPosition>>, Map<String, String>> rows = new ConcurrentHashMap<>();
 
-    private List<Deployment> deployments = List.of();
-    private long planVersion = -1;
-    private long changedMs;
-    private long readMs;
+    private volatile List<Deployment> deploymentsOfRows = List.of();
 
     public Owners(ConnectWorker worker) {
         this.worker = worker;
     }
 
-    public synchronized List<Deployment> deployments() {
-        long version = worker.worker().storage().plan().image().version();
-        long nowMs = SharedCluster.nowMs();
-        if (version != planVersion) {
-            changedMs = nowMs;
-        }
-        if (readMs - changedMs < SETTLING_MS || version != planVersion || nowMs - readMs >= OWNERS_AGE_MS_MAX) {
-            deployments = new Annotations(worker).deployments();
+    @SuppressWarnings("ReferenceEquality") // Each reading makes a new list.
+    public List<Deployment> deployments() {
+        List<Deployment> deployments = new Annotations(worker).deployments(AGE_MS_MAX);
+        if (deployments != deploymentsOfRows) {
+            deploymentsOfRows = deployments;
             rows.clear();
-            planVersion = version;
-            readMs = nowMs;
         }
         return deployments;
     }

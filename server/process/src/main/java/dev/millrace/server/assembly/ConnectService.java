@@ -3,7 +3,6 @@ package dev.millrace.server.assembly;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.broker.BrokerConfig;
-import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -27,7 +26,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -215,10 +213,5 @@ class ConnectService {
         if (worker != null) {
             worker.close();
         }
-    }
-
-    /** Returns the deployments as they were last read, without waiting for the brokers. */
-    public List<Deployment> deployments() {
-        return Optional.ofNullable(tables).map(TableWatch::deployments).orElse(List.of());
     }
 }

@@ -22,7 +22,7 @@ final class NodeMetrics {
         var tables = new TableMetrics();
         page.add(sink -> connect.running().ifPresent(worker -> {
             WorkerSeries.report(worker.views().metrics(), sink);
-            tables.report(worker, connect.deployments(), sink);
+            tables.report(worker, sink);
             ClientSeries.report(sink);
         }));
         return page;

@@ -23,22 +23,20 @@ final class TableMetrics {
     private static final Duration AGE_MAX = Duration.ofSeconds(2);
 
     private @Nullable Snapshot<List<Deployment>> snapshot;
-    private List<Deployment> deployments = List.of();
 
-    /** @param known stand in until the first reading is done */
-    synchronized void report(ConnectWorker worker, List<Deployment> known, MetricSink sink) {
+    synchronized void report(ConnectWorker worker, MetricSink sink) {
         if (snapshot == null) {
-            deployments = known;
             snapshot =
                     new Snapshot<>(new Owners(worker)::deployments, AGE_MAX, TableMetrics::start, SharedCluster::nowMs);
         }
         try {
-            snapshot.get(Deadline.after(WAIT)).ifPresent(taken -> deployments = taken.value());
+            snapshot.get(Deadline.after(WAIT));
         } catch (KafkaException e) {
             LOG.debug("Tables are judged by the last known deployments: error={}", e.toString());
         }
         long nowMs = System.currentTimeMillis();
-        TableSeries.report(Verdicts.of(worker.worker(), deployments, nowMs), nowMs, sink);
+        TableSeries.report(
+                Verdicts.of(worker.worker(), worker.worker().deployments().last(), nowMs), nowMs, sink);
     }
 
     private static void start(Runnable load) {
