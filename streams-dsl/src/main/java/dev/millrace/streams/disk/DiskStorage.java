@@ -143,7 +143,7 @@ public final class DiskStorage implements TableStorage {
                 rows.write(changes, floor, next);
             }
             checkpoint = next;
-            new TaskHint(task, next.offset()).write(folder);
+            new TaskHint(task, next.offset(), next.topicId()).write(folder);
         } catch (IOException | StorageFailure e) {
             if (e instanceof StorageFailure failure && failure.corruption) {
                 throw damaged(failure);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -105,6 +106,21 @@ public final class StateDirectory {
             }
         }
         return sums;
+    }
+
+    /**
+     * Leaves those tables out of the sums whose changelog was deleted, as by a reset of the application.
+     *
+     * @param topicIds the present ones by name; zero for a topic that is missing
+     */
+    public void forgetOutdated(Map<String, Uuid> topicIds) {
+        for (Path folder : tableFolders()) {
+            TaskHint hint = TaskHint.read(folder);
+            String changelog = folder.getFileName().toString().replaceFirst("-\\d+$", "");
+            if (hint != null && hint.isOutdatedBy(topicIds.get(changelog))) {
+                delete(TaskHint.file(folder));
+            }
+        }
     }
 
     /** Returns whether any thread has a table of the task open. */

@@ -9,10 +9,6 @@ import java.util.Set;
 
 /** Estimates how much of a task's state each member lacks. It uses only the members' reports, so a rebalance waits for no broker. */
 final class Warmth {
-
-    /** Valid files may be this many offsets beyond the end that another member has reported a moment earlier. */
-    private static final long REPORTS_APART_MAX = 10_000;
-
     private final Map<TaskId, Long> endSums = new HashMap<>();
     private final Map<TaskId, Long> leastLags = new HashMap<>();
     private final long acceptableLag;
@@ -42,10 +38,8 @@ final class Warmth {
         if (open != null) {
             return open.lag();
         }
-        long endSum = endSums.getOrDefault(task, 0L);
-        long lag = endSum - share.member.stored().getOrDefault(task, 0L);
-        // Files far beyond the end are from a changelog that was deleted, as by a reset of the application.
-        return -lag > Math.max(acceptableLag, REPORTS_APART_MAX) ? endSum : Math.max(0, lag);
+        return Math.max(
+                0, endSums.getOrDefault(task, 0L) - share.member.stored().getOrDefault(task, 0L));
     }
 
     /** Returns whether the member could run the task soon, or at least as soon as any other. */

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -47,6 +48,7 @@ public final class TopicSetup {
     private final Backoff backoff = new Backoff();
     private final BooleanSupplier closing;
     private final long begunAtMs;
+    private final Map<String, Uuid> topicIds = new HashMap<>();
     private FrontEnd frontEnd;
     private Map<String, String> renamed = Map.of();
     private volatile Set<String> missingInputs = Set.of();
@@ -170,6 +172,7 @@ public final class TopicSetup {
     /** Returns the names of the topics that were missing. Creates none if an existing one has other partitions. */
     private Set<String> createMissing(Map<String, NewTopic> wanted) throws InterruptedException {
         Map<String, Integer> there = countsOf(wanted.keySet());
+        engine.state.forgetOutdated(topicIds);
         var missing = new LinkedHashMap<String, NewTopic>();
         for (NewTopic topic : wanted.values()) {
             Integer existing = there.get(topic.name());
@@ -224,10 +227,11 @@ public final class TopicSetup {
         for (Map.Entry<String, KafkaFuture<TopicDescription>> described :
                 admin.describeTopics(topics).topicNameValues().entrySet()) {
             try {
-                counts.put(
-                        described.getKey(),
-                        await(described.getValue()).partitions().size());
+                TopicDescription topic = await(described.getValue());
+                counts.put(described.getKey(), topic.partitions().size());
+                topicIds.put(described.getKey(), topic.topicId());
             } catch (UnknownTopicOrPartitionException absent) {
+                topicIds.put(described.getKey(), Uuid.ZERO_UUID);
                 LOG.debug("Topic is missing: topic={}", described.getKey());
             } catch (TopicAuthorizationException unnamed) {
                 throw new TopicAuthorizationException(Set.of(described.getKey()));

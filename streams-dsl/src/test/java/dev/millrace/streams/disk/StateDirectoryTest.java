@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -193,6 +194,32 @@ class StateDirectoryTest {
             first.close();
             assertThat(second.get(bytes("1000"))).isEqualTo(bytes("v"));
         }
+    }
+
+    @Test
+    void the_sums_leave_out_a_table_whose_changelog_was_deleted() {
+        StateDirectory directory = directory(ROOMY);
+        var topicId = new Uuid(1, 2);
+        DiskStorage storage = directory.open("log-7", TASK);
+        new ByteTable(storage, new Owner()).checkpoint(topicId, 5, 0, false);
+        storage.close();
+
+        directory.forgetOutdated(Map.of("log-7", topicId, "log", Uuid.ZERO_UUID));
+        assertThat(directory.changelogOffsetSums()).isEqualTo(Map.of(TASK, 5L));
+
+        directory.forgetOutdated(Map.of("log-7", new Uuid(3, 4)));
+        assertThat(directory.changelogOffsetSums()).isEmpty();
+    }
+
+    @Test
+    void the_sums_keep_a_table_of_a_release_that_wrote_no_id_beside_it() throws IOException {
+        StateDirectory directory = directory(ROOMY);
+        filled(directory).close();
+        Files.write(root.resolve("tables/log-1/task"), HexFormat.of().parseHex("00000000000000010000000000000009"));
+
+        directory.forgetOutdated(Map.of("log", new Uuid(3, 4)));
+
+        assertThat(directory.changelogOffsetSums()).isEqualTo(Map.of(TASK, 9L));
     }
 
     @Test

@@ -73,17 +73,6 @@ class PlacementTest {
     }
 
     @Test
-    void an_instance_with_the_files_of_a_deleted_changelog_warms_up() {
-        SimulatedGroup group = settled(2, 0, 0, "a");
-        Map<TaskId, Long> stored = Map.of(new TaskId(0, 0), 2 * SimulatedGroup.STATE_SIZE);
-        group.members.put("b1", new Member("b1", "b", "b", Set.of(), Duties.NONE, Map.of(), stored));
-
-        group.rebalance();
-
-        assertThat(group.last.get("a1").active()).isEqualTo(group.tasks);
-    }
-
-    @Test
     void a_single_instance_runs_all_tasks_and_reports_those_with_state_as_unprotected() {
         SimulatedGroup group = settled(3, 2, 1, "a");
 
