@@ -33,11 +33,14 @@ public final class ActivityStore implements StorageLog.Reader {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
 
+    /** Takes the place of a task's number in the key of a connector's due repairs. Workers of all releases share these records. */
+    private static final int REPAIRS = -2;
+
     private final @Nullable String topic;
     private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();
     private final Map<WorkId, Activity> own = new ConcurrentHashMap<>();
-    /** The last results of {@link #update} that have yet to be read back. */
-    private final Map<WorkId, Activity> unread = new ConcurrentHashMap<>();
+    /** The last results of {@link #updateRepairs} that have yet to be read back. */
+    private final Map<String, List<Problem>> unreadRepairs = new ConcurrentHashMap<>();
 
     private final Object updating = new Object();
     private final Map<String, List<Problem>> findings = new ConcurrentHashMap<>();
@@ -109,18 +112,23 @@ public final class ActivityStore implements StorageLog.Reader {
         }
     }
 
-    /** Changes an activity, and completes when that is read back. Each change on this worker starts from the result of the one before. */
-    CompletableFuture<?> update(StorageLog log, WorkId id, UnaryOperator<Activity> change) {
+    /** Returns the problems of a connector that outlast its tasks. */
+    List<Problem> repairs(String connector) {
+        return of(new WorkId(connector, REPAIRS)).problems();
+    }
+
+    /** Changes the repairs, and completes when that is read back. Each change on this worker starts from the result of the one before. */
+    CompletableFuture<?> updateRepairs(StorageLog log, String connector, UnaryOperator<List<Problem>> change) {
         synchronized (updating) {
-            Activity before = unread.getOrDefault(id, of(id));
-            Activity after = change.apply(before);
+            List<Problem> before = unreadRepairs.getOrDefault(connector, repairs(connector));
+            List<Problem> after = change.apply(before);
             if (after.equals(before)) {
                 return CompletableFuture.allOf();
             }
-            unread.put(id, after);
-            return put(log, id, after.equals(Activity.NONE) ? null : after)
+            unreadRepairs.put(connector, after);
+            return put(log, new WorkId(connector, REPAIRS), after.isEmpty() ? null : Activity.ofProblems(after))
                     .thenCompose(written -> topic == null ? CompletableFuture.allOf() : log.readToEnd(topic))
-                    .whenComplete((read, failure) -> unread.remove(id, after));
+                    .whenComplete((read, failure) -> unreadRepairs.remove(connector, after));
         }
     }
 

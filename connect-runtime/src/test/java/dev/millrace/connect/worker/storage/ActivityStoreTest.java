@@ -2,8 +2,6 @@ package dev.millrace.connect.worker.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.plan.WorkId;
-import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ActivityStoreTest {
     private static final String TOPIC = "activities";
-    private static final WorkId SINK = WorkId.of("report");
+    private static final String SINK = "report";
 
     @Test
     void an_update_keeps_the_one_before_it_that_is_not_read_back_yet() {
@@ -26,15 +24,18 @@ class ActivityStoreTest {
 
         for (String table : List.of("orders", "customers")) {
             var found = Stream.of(Code.NEEDS_REPAIR.of(table));
-            assertThat(store.update(
+            assertThat(store.updateRepairs(
                             log,
                             SINK,
-                            before -> Activity.ofProblems(Stream.concat(before.problems().stream(), found)
-                                    .toList())))
+                            before -> Stream.concat(before.stream(), found).toList()))
                     .isNotDone();
         }
         producer.history().forEach(sent -> store.read(new ConsumerRecord<>(TOPIC, 0, 0, sent.key(), sent.value())));
 
-        assertThat(store.of(SINK).problems()).map(Object::toString).containsExactly("orders", "customers");
+        assertThat(store.repairs(SINK)).map(Object::toString).containsExactly("orders", "customers");
+        assertThat(producer.history().getLast().key())
+                .as("the key that earlier releases read")
+                .asString()
+                .isEqualTo("{\"connector\":\"report\",\"task\":-2}");
     }
 }
