@@ -39,6 +39,7 @@ public final class TypeTable {
                 .type("SMALLINT", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
                 .type("INTEGER", Kind.WHOLE_NUMBER, 32, "INTEGER", ValueType.INT32)
                 .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+                .type("UUID", Kind.UUID, 0)
                 .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
                 .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT);
     }

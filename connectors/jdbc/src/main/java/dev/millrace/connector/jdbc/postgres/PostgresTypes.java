@@ -68,6 +68,7 @@ public final class PostgresTypes implements SqlTypes {
             .type("CHARACTER", Kind.PADDED_TEXT, 1)
             .type("BYTEA", Kind.BYTES, 0, "BYTEA", ValueType.BYTES)
             .type("BIT", Kind.BITS, 1)
+            .type("UUID", Kind.UUID, 0)
             .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
             .type("TIME( WITHOUT .*)?", Kind.TIME, 6, "TIME", ValueType.TIME)
             .type("TIME(TZ| WITH .*)", Kind.TIME_WITH_ZONE, 6, "TIME WITH TIME ZONE", ValueType.TIME_WITH_ZONE)

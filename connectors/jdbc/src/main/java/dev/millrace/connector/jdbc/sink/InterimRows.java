@@ -156,7 +156,8 @@ final class InterimRows {
             case DATE -> FAR_DATE.plusDays(number);
             case TIMESTAMP -> moment;
             case TIMESTAMP_WITH_ZONE -> moment.atOffset(ZoneOffset.UTC);
-            default -> type.name().equalsIgnoreCase("uuid") ? new UUID(0, number).toString() : null;
+            case UUID -> new UUID(0, number).toString();
+            default -> null;
         };
     }
 }

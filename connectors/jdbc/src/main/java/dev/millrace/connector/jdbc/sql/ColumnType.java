@@ -57,6 +57,8 @@ public record ColumnType(
         ENUM,
         JSON,
         ARRAY,
+        /** Written and read as text, of which each value has one spelling. */
+        UUID,
         /** The database reads the values from text. */
         OTHER
     }
@@ -84,7 +86,7 @@ public record ColumnType(
                                 Kind.DECIMAL,
                                 BigInteger.TWO.pow(size - 1).toString().length(),
                                 0);
-            case PADDED_TEXT, BITS, INTERVAL, ENUM, OTHER -> of(Kind.TEXT, "");
+            case PADDED_TEXT, BITS, INTERVAL, ENUM, UUID, OTHER -> of(Kind.TEXT, "");
             case PADDED_BYTES -> of(Kind.BYTES, "");
             default -> of(kind, "");
         };

@@ -60,6 +60,7 @@ final class SqliteTypes implements SqlTypes {
             .type(".*DATE.*", Kind.DATE, 0, "DATE", ValueType.DATE)
             .type(".*TIME.*", Kind.TIME, 0, "TIME", ValueType.TIME)
             .type(".*(DECIMAL|NUMERIC).*", Kind.DECIMAL, 0)
+            .type("UUID", Kind.UUID, 0)
             .typeToRead(".*(DEC|NUM).*", Kind.DECIMAL, 0)
             .nearest("TEXT", ValueType.DURATION);
 
@@ -156,7 +157,8 @@ final class SqliteTypes implements SqlTypes {
             case JSON -> false;
             case DECIMAL ->
                 value instanceof Double || value instanceof Float || value instanceof byte[] || millis(value) != null;
-            case BOOLEAN, BYTES, DATE, TIME, TIMESTAMP, OTHER -> value instanceof Number || value instanceof byte[];
+            case BOOLEAN, BYTES, DATE, TIME, TIMESTAMP, UUID, OTHER ->
+                value instanceof Number || value instanceof byte[];
             default -> value instanceof byte[];
         };
     }

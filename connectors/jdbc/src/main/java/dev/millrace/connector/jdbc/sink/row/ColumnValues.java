@@ -206,7 +206,7 @@ final class ColumnValues {
                 value instanceof String text && JSON_LIST.matcher(text).lookingAt()
                         ? nested(column, null, Conversions.toList(text))
                         : value;
-            case OTHER -> value instanceof byte[] || value instanceof Boolean ? value : text(value);
+            case UUID, OTHER -> value instanceof byte[] || value instanceof Boolean ? value : text(value);
         };
     }
 

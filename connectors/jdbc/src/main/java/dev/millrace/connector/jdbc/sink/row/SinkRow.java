@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.math.BigDecimal;
 import java.time.temporal.Temporal;
@@ -128,7 +129,7 @@ public record SinkRow(
     public int[] spelledKeys() {
         return IntStream.range(0, target.keys())
                 .filter(i -> values[i] instanceof String || values[i] instanceof BigDecimal)
-                .filter(i -> !target.columns().get(i).type().name().equalsIgnoreCase("uuid"))
+                .filter(i -> target.columns().get(i).type().kind() != ColumnType.Kind.UUID)
                 .toArray();
     }
 

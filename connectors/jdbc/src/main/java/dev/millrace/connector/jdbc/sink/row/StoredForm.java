@@ -55,7 +55,7 @@ final class StoredForm {
             case ARRAY ->
                 wasList && value instanceof String text && hasPlainElements() ? withoutQuotes(text) : cast(value);
             case INTERVAL -> cast(value);
-            case OTHER ->
+            case UUID, OTHER ->
                 (isOfSource && unchangedAnswers >= ANSWERS_MAX)
                                 || PLAIN_UUID.matcher(value.toString()).matches()
                         ? value

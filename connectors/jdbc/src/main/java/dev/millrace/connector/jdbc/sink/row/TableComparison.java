@@ -59,7 +59,7 @@ record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean 
     private static boolean differs(ColumnType declared, ColumnType present, SqlTypes types) {
         return switch (declared.kind()) {
             case JSON -> !types.holdsDocuments(present);
-            case OTHER -> false;
+            case UUID, OTHER -> false;
             case WHOLE_NUMBER, DECIMAL ->
                 declared.kind() != present.kind()
                         || declared.scale() > present.scale()

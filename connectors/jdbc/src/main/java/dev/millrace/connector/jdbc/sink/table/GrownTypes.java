@@ -68,7 +68,8 @@ final class GrownTypes {
         boolean isNumbers = NUMBERS.contains(column.kind());
         if (isNumbers && number != null) {
             candidates.add(forNumber(column, field.type(), value, number));
-        } else if (!isNumbers && !Set.of(Kind.JSON, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
+        } else if (!isNumbers
+                && !Set.of(Kind.JSON, Kind.UUID, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
         // No reading replaces the earlier versions of a history, so their column has to hold both kinds.

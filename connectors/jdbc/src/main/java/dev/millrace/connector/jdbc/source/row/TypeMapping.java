@@ -65,7 +65,7 @@ public record TypeMapping(
             case FLOAT32 -> FieldType.unchanged(SchemaBuilder.float32());
             case FLOAT64 -> FieldType.unchanged(SchemaBuilder.float64());
             case DECIMAL -> numeric.fieldType(column);
-            case TEXT, PADDED_TEXT, BITS, INTERVAL, ENUM, OTHER -> FieldType.unchanged(SchemaBuilder.string());
+            case TEXT, PADDED_TEXT, BITS, INTERVAL, ENUM, UUID, OTHER -> FieldType.unchanged(SchemaBuilder.string());
             case JSON -> FieldType.unchanged(ConnectTypes.builder(LogicalType.JSON));
             case BYTES, PADDED_BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
             case DATE ->
