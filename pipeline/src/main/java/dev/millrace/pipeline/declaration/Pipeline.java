@@ -108,9 +108,10 @@ public record Pipeline(
         return job == null || job.sql() == null ? Map.of() : job.sql().checks();
     }
 
-    /** Returns whether a job is that of the checks. A pipeline without checks may give its name to another. */
-    public boolean isChecks(String job) {
-        return job.equals(CHECKS) && !checks().isEmpty();
+    /** Returns whether a part is a job with {@linkplain Sql#hasPrivateResults private results}. */
+    public boolean hasPrivateResults(String part) {
+        Job job = jobs.get(part);
+        return job != null && job.sql() != null && job.sql().hasPrivateResults();
     }
 
     /** Returns whether a topic is declared to keep only the last record of each key. */

@@ -55,7 +55,7 @@ public final class PipelineText {
             return masked;
         }));
         Map<String, Object> jobs = each(pipeline.jobs(), PipelineText::job);
-        jobs.keySet().removeIf(pipeline::isChecks);
+        jobs.keySet().removeIf(pipeline::hasPrivateResults);
         put(file, "jobs", jobs);
         put(file, Pipeline.CHECKS, each(pipeline.checks(), Sql::text));
         put(file, "stale", pipeline.staleMs() == null ? null : pipeline.staleMs() / 1_000 + "s");

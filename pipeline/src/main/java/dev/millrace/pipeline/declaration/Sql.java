@@ -141,6 +141,11 @@ public record Sql(
         return partitions == null ? parallelism : partitions.intValue();
     }
 
+    /** Returns whether only the workers read the results, as with checks. No sink and no other job does. */
+    public boolean hasPrivateResults() {
+        return !checks.isEmpty();
+    }
+
     /**
      * Returns a place as {@code file:line}.
      *

@@ -14,7 +14,7 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
-import dev.millrace.pipeline.sql.ChecksQuery;
+import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.ViewInputs;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -108,7 +108,7 @@ public record Outline(
                 .sorted()
                 .toList();
         boolean hasSameOutputs =
-                !ChecksQuery.namesIn(config).isEmpty() || sorted(views.keySet()).equals(topics.outputs());
+                StoredQuery.hasPrivateResults(config) || sorted(views.keySet()).equals(topics.outputs());
         return !views.isEmpty() && hasSameOutputs && inputs.equals(topics.inputs());
     }
 

@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.plan;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
@@ -8,6 +10,7 @@ import dev.millrace.pipeline.code.JobCode;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Durations;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Places;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.job.JobConfig;
@@ -50,16 +53,14 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         if (!wholeTopics.isEmpty()) {
             settings.put(SqlJob.WHOLE_TOPICS, String.join(",", wholeTopics));
         }
-        Optional.ofNullable(pipeline.jobs().get(name))
-                .map(Pipeline.Job::sql)
-                .map(Sql::idle)
-                .map(idle -> Durations.parseMs(
-                        idle,
-                        "length of time",
-                        pipeline.places().place("jobs", name).child("idle")))
-                .ifPresent(idleMs -> settings.put(SqlJob.IDLE_MS, Long.toString(Math.max(1, idleMs))));
-        if (pipeline.isChecks(name)) {
-            settings.put(ChecksQuery.NAMES, String.join(",", pipeline.checks().keySet()));
+        Sql sql = requireNonNull(requireNonNull(pipeline.jobs().get(name)).sql());
+        if (sql.idle() != null) {
+            Place place = pipeline.places().place("jobs", name).child("idle");
+            long idleMs = Durations.parseMs(sql.idle(), "length of time", place);
+            settings.put(SqlJob.IDLE_MS, Long.toString(Math.max(1, idleMs)));
+        }
+        if (!sql.checks().isEmpty()) {
+            settings.put(ChecksQuery.NAMES, String.join(",", sql.checks().keySet()));
         }
         return of(
                 pipeline,

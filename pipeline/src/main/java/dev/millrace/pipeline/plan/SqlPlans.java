@@ -82,9 +82,9 @@ final class SqlPlans {
 
     private String plan(String name, Pipeline.Job job) {
         Sql sql = requireNonNull(job.sql());
-        Place place = pipeline.isChecks(name)
-                ? pipeline.places().place(name)
-                : pipeline.places().place("jobs", name);
+        boolean isOfChecks = !sql.checks().isEmpty();
+        Place place =
+                isOfChecks ? pipeline.places().place(name) : pipeline.places().place("jobs", name);
         Long graceMs =
                 sql.grace() == null ? null : Durations.parseMs(sql.grace(), "length of time", place.child("grace"));
         if (ConnectorCheck.hasReference(sql.text())) {
@@ -96,12 +96,11 @@ final class SqlPlans {
         QueryPlan former = stored == null ? null : PlanJson.read(stored.json());
         var catalog = new JobCatalog(code(name), job.config(), former == null ? List.of() : former.tables());
         try {
-            List<Query> queries =
-                    pipeline.isChecks(name) ? List.of(checks(catalog)) : queries(name, sql.text(), catalog);
+            List<Query> queries = isOfChecks ? List.of(checks(sql, catalog)) : queries(name, sql.text(), catalog);
             queries.forEach(this::requireOwnTopic);
             QueryPlan plan = QueryPlans.of(queries, topic -> topic, graceMs, sql.partitions());
             String json = SqlJob.json(plan);
-            if (!pipeline.isChecks(name)) {
+            if (!sql.hasPrivateResults()) {
                 wholeTopics.put(name, SqlJob.wholeTopics(sql.text(), plan, catalog.described.values()));
             }
             if (stored == null
@@ -111,7 +110,7 @@ final class SqlPlans {
                     || stored.json().equals(json)) {
                 return json;
             }
-            return standsFor(stored.text(), former, plan, name, catalog) ? stored.json() : json;
+            return standsFor(stored.text(), former, plan, name, sql, catalog) ? stored.json() : json;
         } catch (SqlException e) {
             throw refusal(e, sql, place, catalog);
         }
@@ -124,9 +123,9 @@ final class SqlPlans {
         return lines.size() == 1 ? new PipelineException(lines.get(0), mistakes) : new PipelineException(lines);
     }
 
-    private Query checks(JobCatalog catalog) {
+    private Query checks(Sql section, JobCatalog catalog) {
         List<Query> checks = new ArrayList<>();
-        pipeline.checks().forEach((name, sql) -> {
+        section.checks().forEach((name, sql) -> {
             try {
                 // The planner keeps a result's name from the tables, and a check may be named after its table.
                 List<Query> statements = queries(ChecksQuery.title(name), sql.text(), catalog);
@@ -158,16 +157,13 @@ final class SqlPlans {
     }
 
     /** Two texts count as one query if this release plans them alike, so comments and blanks may change. */
-    private boolean standsFor(String text, QueryPlan former, QueryPlan plan, String job, JobCatalog catalog) {
+    private boolean standsFor(String text, QueryPlan former, QueryPlan plan, String job, Sql sql, JobCatalog catalog) {
         // The new plan may read more, as with a new column behind a star.
         if (!plan.reads(former.tables()) || !former.reads(catalog.described.values())) {
             return false;
         }
-        if (pipeline.isChecks(job)) {
-            return text.equals(
-                    requireNonNull(requireNonNull(pipeline.jobs().get(job)).sql())
-                            .text()
-                            .strip());
+        if (!sql.checks().isEmpty()) {
+            return text.equals(sql.text().strip());
         }
         try {
             List<Query> queries = QueryPlanners.get().plan(text, job, catalog);
@@ -235,9 +231,10 @@ final class SqlPlans {
 
         private Stream<String> laterJobs() {
             return pipeline.jobs().entrySet().stream()
-                    .filter(job -> job.getValue().sql() != null)
+                    .filter(job -> job.getValue().sql() != null
+                            && !job.getValue().sql().hasPrivateResults())
                     .map(Map.Entry::getKey)
-                    .filter(job -> !plans.containsKey(job) && !open.contains(job) && !pipeline.isChecks(job));
+                    .filter(job -> !plans.containsKey(job) && !open.contains(job));
         }
 
         @Override

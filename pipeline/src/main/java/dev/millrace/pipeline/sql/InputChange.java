@@ -28,9 +28,7 @@ public record InputChange(List<String> columns, boolean widens) {
     public static Optional<InputChange> of(Map<String, String> before, Map<String, String> after, Set<String> derived) {
         StoredQuery stored = StoredQuery.in(before).orElse(null);
         StoredQuery planned = StoredQuery.in(after).orElse(null);
-        if (!ChecksQuery.namesIn(before).isEmpty()
-                && !ChecksQuery.namesIn(after).isEmpty()) {
-            // No target has the results of checks, so they may always be computed again.
+        if (StoredQuery.hasPrivateResults(before) && StoredQuery.hasPrivateResults(after)) {
             return Optional.of(new InputChange(List.of("the checks or their tables have changed"), true));
         }
         if (stored == null

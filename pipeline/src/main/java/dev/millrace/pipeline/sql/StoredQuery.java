@@ -18,4 +18,9 @@ public record StoredQuery(String text, String json) {
                 ? Optional.empty()
                 : Optional.of(new StoredQuery(text, json));
     }
+
+    /** Returns whether only the workers read a connector's results, as with checks. No target has them, so they may be computed again unasked. */
+    public static boolean hasPrivateResults(Map<String, String> config) {
+        return !ChecksQuery.namesIn(config).isEmpty();
+    }
 }

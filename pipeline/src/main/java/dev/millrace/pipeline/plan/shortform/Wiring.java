@@ -37,7 +37,7 @@ final class Wiring {
         this.jobs = jobs;
         this.declared = declared;
         this.written = writers.stream()
-                .filter(writer -> !pipeline.isChecks(writer.name()))
+                .filter(writer -> !pipeline.hasPrivateResults(writer.name()))
                 .flatMap(writer -> writer.known().stream())
                 .distinct()
                 .toList();
@@ -94,7 +94,7 @@ final class Wiring {
             }
         }
         List<Topics> read = jobs.entrySet().stream()
-                .filter(job -> !pipeline.isChecks(job.getKey()))
+                .filter(job -> !pipeline.hasPrivateResults(job.getKey()))
                 .flatMap(job -> of(job.getValue()).topics().stream())
                 .filter(Topics::isOne)
                 .distinct()

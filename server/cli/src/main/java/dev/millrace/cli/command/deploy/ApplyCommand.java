@@ -26,8 +26,8 @@ import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
-import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.Descriptions;
+import dev.millrace.pipeline.sql.StoredQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +77,7 @@ public final class ApplyCommand extends RestCommand {
                 .warnings()
                 .forEach(warning -> invocation.progress(
                         Finding.of(warning, plan.connectors()).text()));
-        if (invocation.has("recompute") || changesOnlyChecks(invocation, client, plan)) {
+        if (invocation.has("recompute") || changesOnlyPrivateResults(invocation, client, plan)) {
             String whole = invocation
                     .value("deployment")
                     .orElse(
@@ -90,18 +90,19 @@ public final class ApplyCommand extends RestCommand {
         return RolloutResult.of(send(invocation, client, plan, dryRun, false), dryRun, plan.connectors(), watch);
     }
 
-    /** Returns whether the job of the checks is the only one with a change. No target has its results, so it is recomputed unasked. */
-    static boolean changesOnlyChecks(Invocation invocation, RestClient client, Plan plan) throws UsageException {
-        List<String> checks = plan.connectors().stream()
-                .filter(part -> !ChecksQuery.namesIn(part.config()).isEmpty())
+    /** Returns whether the only changed jobs are those with {@linkplain StoredQuery#hasPrivateResults private results}. */
+    static boolean changesOnlyPrivateResults(Invocation invocation, RestClient client, Plan plan)
+            throws UsageException {
+        List<String> jobs = plan.connectors().stream()
+                .filter(part -> StoredQuery.hasPrivateResults(part.config()))
                 .map(DeclaredConnector::name)
                 .toList();
-        return !checks.isEmpty()
+        return !jobs.isEmpty()
                 && send(invocation, client, plan, true, true).changes().stream()
                         .filter(Change::outdatesResults)
                         .map(Change::connector)
                         .toList()
-                        .equals(checks);
+                        .equals(jobs);
     }
 
     private record OfPlan(Invocation invocation, RestClient client, Plan plan) implements Recomputing.Rollout {

@@ -29,7 +29,7 @@ public final class DiffCommand extends RestCommand {
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
         Plan plan = ApplyCommand.plan(invocation, client);
-        boolean recomputes = ApplyCommand.changesOnlyChecks(invocation, client, plan);
+        boolean recomputes = ApplyCommand.changesOnlyPrivateResults(invocation, client, plan);
         ApplyReport report = ApplyCommand.send(invocation, client, plan, true, recomputes);
         Result result = RolloutResult.of(
                 report, true, plan.connectors(), WaitOptions.watch(invocation, client), null, recomputes);

@@ -16,7 +16,7 @@ import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
-import dev.millrace.pipeline.sql.ChecksQuery;
+import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.Collection;
 import java.util.List;
@@ -82,10 +82,9 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
                 rollout.outputs(),
                 declared.isEmpty() ? planned.changes() : List.of(),
                 dryRun);
-        boolean isOfChecks = declared.stream()
-                .anyMatch(part -> part.name().equals(name)
-                        && !ChecksQuery.namesIn(part.config()).isEmpty());
-        OperationReport cleared = isOfChecks ? call.agreed(clearing) : call.report(clearing);
+        boolean isPrivate = declared.stream()
+                .anyMatch(part -> part.name().equals(name) && StoredQuery.hasPrivateResults(part.config()));
+        OperationReport cleared = isPrivate ? call.agreed(clearing) : call.report(clearing);
         if (dryRun) {
             return RolloutResult.of(planned, true, declared, watch, cleared, true);
         }
