@@ -1,6 +1,9 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.placement.StateLag;
+import dev.millrace.streams.runtime.task.FollowedChangelog;
+import dev.millrace.streams.runtime.task.LocalTable;
+import dev.millrace.streams.runtime.task.RestoreMemory;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.table.ChangelogExtent;
 import java.time.Duration;

@@ -4,6 +4,8 @@ import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.Clock;
+import dev.millrace.streams.runtime.commit.ManyTopics;
+import dev.millrace.streams.runtime.commit.TransactionTimeout;
 import dev.millrace.streams.runtime.group.GroupView;
 import dev.millrace.streams.runtime.group.Membership;
 import dev.millrace.streams.runtime.group.StandbyMembership;

@@ -12,6 +12,7 @@ import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
+import dev.millrace.streams.runtime.task.LocalGlobalTable;
 import dev.millrace.streams.state.table.ChangelogExtent;
 import dev.millrace.streams.state.table.GlobalStore;
 import java.util.ArrayList;

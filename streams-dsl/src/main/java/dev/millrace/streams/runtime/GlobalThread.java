@@ -9,6 +9,8 @@ import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
+import dev.millrace.streams.runtime.input.HostedInput;
+import dev.millrace.streams.runtime.input.InputLimits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.disk.MemoryBudget;
+import dev.millrace.streams.runtime.input.HostedInput;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,8 @@ import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.WatermarkTracker;
+import dev.millrace.streams.runtime.input.InputLimits;
+import dev.millrace.streams.runtime.input.InputStatus;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.process.LocalExchange;
+import dev.millrace.streams.runtime.commit.ProducerSession;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;

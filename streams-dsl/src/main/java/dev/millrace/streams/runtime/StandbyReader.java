@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.runtime.task.FollowedChangelog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -3,6 +3,9 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskTurns;
+import dev.millrace.streams.runtime.commit.ProducerSession;
+import dev.millrace.streams.runtime.input.ConsumerLag;
+import dev.millrace.streams.runtime.input.InputStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.evolution.Continuation;
 import dev.millrace.streams.plan.TopicLayout;
+import dev.millrace.streams.runtime.input.HostedInput;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

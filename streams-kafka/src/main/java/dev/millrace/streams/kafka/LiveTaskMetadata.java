@@ -1,6 +1,6 @@
 package dev.millrace.streams.kafka;
 
-import dev.millrace.streams.runtime.AssignedTask;
+import dev.millrace.streams.runtime.task.AssignedTask;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
