@@ -5,7 +5,7 @@ import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.TimePolicy;
 import dev.millrace.streams.stage.TopologyGraph;
 import dev.millrace.streams.stage.TypedSources;
 import java.time.Duration;

@@ -53,6 +53,8 @@ class ArchitectureTest {
             ROOT + ".evolution",
             ROOT + ".stage",
             ROOT + ".plan",
+            ROOT + ".plan.relation",
+            ROOT + ".plan.time",
             ROOT + ".record.topic",
             ROOT + ".record.avro",
             ROOT + ".record.json",

@@ -5,7 +5,7 @@ import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.topic.RowFormat;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.util.List;
 import java.util.Optional;

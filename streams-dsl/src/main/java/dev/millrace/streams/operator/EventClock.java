@@ -1,7 +1,7 @@
 package dev.millrace.streams.operator;
 
-import dev.millrace.streams.plan.Millis;
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.Millis;
+import dev.millrace.streams.plan.time.TimePolicy;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;

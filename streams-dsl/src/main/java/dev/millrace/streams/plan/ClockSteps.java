@@ -2,6 +2,9 @@ package dev.millrace.streams.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.plan.time.Millis;
+import dev.millrace.streams.plan.time.Windowing;
+
 /** Describes how steps depend on their clocks. */
 final class ClockSteps {
 

@@ -1,6 +1,7 @@
 package dev.millrace.streams.plan;
 
 import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.plan.time.Windowing;
 import java.util.Set;
 
 /** Recognizes the topologies that the first version of the library can build. */

@@ -1,5 +1,7 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.plan.time.InputRule;
+import dev.millrace.streams.plan.time.TimePolicy;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.plan.time.InputRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,6 +3,7 @@ package dev.millrace.streams.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.plan.time.TimePolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,6 +2,8 @@ package dev.millrace.streams.plan;
 
 import dev.millrace.streams.kstream.Merger;
 import dev.millrace.streams.kstream.Suppressed;
+import dev.millrace.streams.plan.time.Millis;
+import dev.millrace.streams.plan.time.Windowing;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.plan.InputRule;
+import dev.millrace.streams.plan.time.InputRule;
 import java.util.Collection;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;

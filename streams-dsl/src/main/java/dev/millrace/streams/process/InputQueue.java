@@ -2,8 +2,8 @@ package dev.millrace.streams.process;
 
 import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.contract.batch.RowBatch;
-import dev.millrace.streams.plan.InputRule;
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.InputRule;
+import dev.millrace.streams.plan.time.TimePolicy;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.process.progress.Watermarks;
 import dev.millrace.streams.record.RelationBatch;

@@ -19,7 +19,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.TimePolicy;
 import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.state.ChangelogFormat;
 import dev.millrace.streams.state.ChangelogWriter;

@@ -3,7 +3,7 @@ package dev.millrace.streams.process;
 import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Stepping;
-import dev.millrace.streams.plan.InputRule;
+import dev.millrace.streams.plan.time.InputRule;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.record.RelationBatch;

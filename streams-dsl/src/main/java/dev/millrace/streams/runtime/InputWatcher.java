@@ -3,7 +3,7 @@ package dev.millrace.streams.runtime;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.plan.InputPlan;
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.TimePolicy;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.WatermarkTracker;
 import dev.millrace.streams.runtime.input.InputLimits;

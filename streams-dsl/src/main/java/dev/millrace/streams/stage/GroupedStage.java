@@ -20,7 +20,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.TableStep;
-import dev.millrace.streams.plan.Windowing;
+import dev.millrace.streams.plan.time.Windowing;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
-import dev.millrace.streams.plan.JoinInput;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.plan.relation.JoinInput;
 import dev.millrace.streams.record.stored.InferredSerde;
 import java.util.List;
 

@@ -13,7 +13,7 @@ import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.SessionWindowedKStream;
 import dev.millrace.streams.kstream.SessionWindows;
 import dev.millrace.streams.kstream.Windowed;
-import dev.millrace.streams.plan.Windowing;
+import dev.millrace.streams.plan.time.Windowing;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.WindowStep;
-import dev.millrace.streams.plan.Windowing;
+import dev.millrace.streams.plan.time.Windowing;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -18,7 +18,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.plan.WindowedKeys;
-import dev.millrace.streams.plan.Windowing;
+import dev.millrace.streams.plan.time.Windowing;
 import dev.millrace.streams.record.stored.InferredSerde;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.millrace.streams.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.TimePolicy;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

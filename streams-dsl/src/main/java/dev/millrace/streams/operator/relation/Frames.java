@@ -2,7 +2,7 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.plan.OverCall;
+import dev.millrace.streams.plan.relation.OverCall;
 import dev.millrace.streams.state.table.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

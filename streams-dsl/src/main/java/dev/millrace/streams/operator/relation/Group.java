@@ -2,9 +2,9 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.plan.AggregateCall;
-import dev.millrace.streams.plan.AggregateCall.Kind;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall.Kind;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.util.Arrays;

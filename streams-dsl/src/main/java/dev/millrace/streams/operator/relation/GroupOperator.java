@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.plan.AggregateCall;
-import dev.millrace.streams.plan.AggregateCall.Kind;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall.Kind;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.plan.JoinInput;
-import dev.millrace.streams.plan.JoinInput.Alone;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.RowTimes;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.JoinInput;
+import dev.millrace.streams.plan.relation.JoinInput.Alone;
+import dev.millrace.streams.plan.relation.RowTimes;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.UnfitValueException;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;

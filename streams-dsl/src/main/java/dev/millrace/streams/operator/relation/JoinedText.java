@@ -1,6 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.plan.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

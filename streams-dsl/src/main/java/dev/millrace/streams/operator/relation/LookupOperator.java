@@ -1,9 +1,9 @@
 package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.plan.JoinInput;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.JoinInput;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.RelationBatch;
 import java.util.ArrayList;

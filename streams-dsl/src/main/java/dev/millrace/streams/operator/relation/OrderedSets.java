@@ -3,8 +3,8 @@ package dev.millrace.streams.operator.relation;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.binary.BinaryOutput;
-import dev.millrace.streams.plan.AggregateCall;
-import dev.millrace.streams.plan.AggregateCall.Kind;
+import dev.millrace.streams.plan.relation.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall.Kind;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

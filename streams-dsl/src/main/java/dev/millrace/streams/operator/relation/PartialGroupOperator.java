@@ -2,9 +2,9 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.plan.AggregateCall;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.AggregateCall;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.state.table.ByteKey;

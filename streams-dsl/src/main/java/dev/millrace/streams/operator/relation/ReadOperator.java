@@ -4,7 +4,7 @@ import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.stored.SortKeys;

@@ -10,7 +10,7 @@ import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.state.table.ByteKey;
 import java.util.Arrays;

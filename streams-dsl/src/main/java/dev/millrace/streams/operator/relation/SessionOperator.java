@@ -2,7 +2,7 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.relation.TreePage.Item;
-import dev.millrace.streams.plan.OverCall;
+import dev.millrace.streams.plan.relation.OverCall;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.util.Arrays;

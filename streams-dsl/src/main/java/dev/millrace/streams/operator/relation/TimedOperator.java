@@ -6,7 +6,7 @@ import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
-import dev.millrace.streams.plan.RowRanking;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.RowRanking;
+import dev.millrace.streams.plan.relation.Rows;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.millrace.streams.operator.window;
 
 import dev.millrace.streams.operator.KeyScan;
-import dev.millrace.streams.plan.Millis;
+import dev.millrace.streams.plan.time.Millis;
 import dev.millrace.streams.state.segment.SegmentedStore;
 import dev.millrace.streams.state.segment.TimedCursor;
 import dev.millrace.streams.state.segment.TimedRow;

@@ -7,7 +7,7 @@ import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.WindowStep;
-import dev.millrace.streams.plan.Windowing;
+import dev.millrace.streams.plan.time.Windowing;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package dev.millrace.streams.operator.window;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.WindowStep;
-import dev.millrace.streams.plan.Windowing;
+import dev.millrace.streams.plan.time.Windowing;
 
 /** Builds the operators of windows. */
 public final class WindowOperators {

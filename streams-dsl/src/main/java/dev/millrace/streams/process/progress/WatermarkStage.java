@@ -2,8 +2,8 @@ package dev.millrace.streams.process.progress;
 
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Operator;
-import dev.millrace.streams.plan.Millis;
-import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.time.Millis;
+import dev.millrace.streams.plan.time.TimePolicy;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -1,8 +1,8 @@
 package dev.millrace.streams.runtime.commit;
 
 import dev.millrace.streams.plan.InternalTopics;
-import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.plan.TopicLayout;
+import dev.millrace.streams.plan.time.TimePolicy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

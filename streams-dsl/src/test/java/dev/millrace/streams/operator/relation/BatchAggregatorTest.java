@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.rows.type.ValueType;
-import dev.millrace.streams.plan.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall;
 import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.UnfitValueException;

@@ -4,7 +4,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.sql.plan.SqlType;
-import dev.millrace.streams.plan.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -9,7 +9,7 @@ import dev.millrace.rows.value.Numbers;
 import dev.millrace.sql.expression.TextForms;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.SqlType;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.Reading;
 import dev.millrace.streams.record.json.Documents;

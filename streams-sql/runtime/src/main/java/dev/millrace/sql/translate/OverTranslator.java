@@ -3,8 +3,8 @@ package dev.millrace.sql.translate;
 import dev.millrace.sql.plan.Frame;
 import dev.millrace.sql.plan.Over;
 import dev.millrace.sql.plan.Rank;
-import dev.millrace.streams.plan.OverCall;
 import dev.millrace.streams.plan.RelationStep;
+import dev.millrace.streams.plan.relation.OverCall;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package dev.millrace.streams.plan;
+package dev.millrace.streams.plan.relation;
 
 import dev.millrace.streams.kstream.TimestampExtractor;
 import java.time.Instant;

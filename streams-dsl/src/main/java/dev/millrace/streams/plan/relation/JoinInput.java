@@ -1,4 +1,4 @@
-package dev.millrace.streams.plan;
+package dev.millrace.streams.plan.relation;
 
 import org.jspecify.annotations.Nullable;
 

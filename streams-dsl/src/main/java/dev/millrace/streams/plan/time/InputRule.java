@@ -1,4 +1,4 @@
-package dev.millrace.streams.plan;
+package dev.millrace.streams.plan.time;
 
 /**
  * Decides when a task reads one of its input topics.

@@ -1,4 +1,4 @@
-package dev.millrace.streams.plan;
+package dev.millrace.streams.plan.time;
 
 /**
  * The rules for the clocks of a topology's operators.

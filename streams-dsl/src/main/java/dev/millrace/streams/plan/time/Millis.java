@@ -1,4 +1,4 @@
-package dev.millrace.streams.plan;
+package dev.millrace.streams.plan.time;
 
 /** Arithmetic on times and their distances, in which {@link Long#MAX_VALUE} stands for all greater numbers. */
 public final class Millis {
