@@ -39,6 +39,7 @@ class ArchitectureTest {
             ROOT + ".process",
             ROOT + ".process.progress",
             ROOT + ".operator.relation",
+            ROOT + ".operator.relation.store",
             ROOT + ".operator.rank",
             ROOT + ".operator.foreignkey",
             ROOT + ".operator.join",

@@ -4,6 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.HeapSizes;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowBag;
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.RowTimes;
 import dev.millrace.streams.plan.relation.Rows;

@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.operator.relation.store.RowTree;
 import dev.millrace.streams.plan.relation.OverCall;
 import dev.millrace.streams.state.table.KeyRange;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.operator.relation.store.HeapSizes;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.relation.AggregateCall;
 import dev.millrace.streams.plan.relation.AggregateCall.Kind;
 import dev.millrace.streams.plan.relation.Rows;
@@ -108,17 +110,17 @@ final class Group extends StoreEntry {
     }
 
     @Override
-    int objectBytes() {
+    public int objectBytes() {
         return CALL_BYTES * counts.length;
     }
 
     @Override
-    boolean recurs() {
+    public boolean recurs() {
         return true;
     }
 
     @Override
-    byte @Nullable [] toBytes() {
+    public byte @Nullable [] toBytes() {
         return columns == null ? null : StoredRows.toBytes(toRow());
     }
 

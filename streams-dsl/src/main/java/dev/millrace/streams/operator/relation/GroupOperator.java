@@ -4,6 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.HeapSizes;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowBag;
+import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.AggregateCall;
 import dev.millrace.streams.plan.relation.AggregateCall.Kind;

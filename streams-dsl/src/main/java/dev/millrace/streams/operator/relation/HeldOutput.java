@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Stepping;
+import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.state.table.ByteKey;

@@ -1,6 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.StoredRows;

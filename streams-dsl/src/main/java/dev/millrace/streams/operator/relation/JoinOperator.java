@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowBag;
+import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.JoinInput;
 import dev.millrace.streams.plan.relation.JoinInput.Alone;

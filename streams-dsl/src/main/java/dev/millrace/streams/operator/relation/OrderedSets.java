@@ -3,6 +3,10 @@ package dev.millrace.streams.operator.relation;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowBag;
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.relation.AggregateCall;
 import dev.millrace.streams.plan.relation.AggregateCall.Kind;
 import dev.millrace.streams.record.stored.SortKeys;

@@ -2,7 +2,12 @@ package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.operator.relation.TreePage.Item;
+import dev.millrace.streams.operator.relation.store.HeapSizes;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowBag;
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.RowTree;
+import dev.millrace.streams.operator.relation.store.TreePage.Item;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.state.table.ByteKey;
 import java.util.Arrays;

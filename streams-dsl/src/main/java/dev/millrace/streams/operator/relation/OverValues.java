@@ -3,6 +3,8 @@ package dev.millrace.streams.operator.relation;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.relation.Frames.Span;
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.RowTree;
 import dev.millrace.streams.plan.relation.OverCall;
 import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.StoredRows;

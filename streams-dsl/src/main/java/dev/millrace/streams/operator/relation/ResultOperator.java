@@ -8,6 +8,8 @@ import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.Stepping;
+import dev.millrace.streams.operator.relation.store.HeapSizes;
+import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;

@@ -4,6 +4,7 @@ import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.StoreSpec;
 import java.time.Duration;

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Stepping;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.state.table.ByteKey;
 import dev.millrace.streams.state.table.ByteRow;

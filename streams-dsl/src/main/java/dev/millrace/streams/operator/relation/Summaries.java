@@ -1,6 +1,9 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.operator.relation.TreePage.Item;
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.RowTree;
+import dev.millrace.streams.operator.relation.store.TreePage;
+import dev.millrace.streams.operator.relation.store.TreePage.Item;
 import dev.millrace.streams.plan.relation.OverCall;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;

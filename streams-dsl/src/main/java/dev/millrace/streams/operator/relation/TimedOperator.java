@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.UnfitValueException;

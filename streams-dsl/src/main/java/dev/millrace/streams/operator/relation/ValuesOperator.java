@@ -1,6 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import java.util.List;
 import java.util.function.BooleanSupplier;

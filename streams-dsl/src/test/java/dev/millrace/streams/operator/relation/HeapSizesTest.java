@@ -3,6 +3,7 @@ package dev.millrace.streams.operator.relation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.streams.operator.relation.store.HeapSizes;
 import dev.millrace.streams.plan.relation.AggregateCall;
 import java.math.BigDecimal;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.millrace.streams.operator.relation;
+package dev.millrace.streams.operator.relation.store;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
@@ -12,35 +12,34 @@ import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** A page of a {@link RowTree}. The items of a leaf are rows, and those of a branch stand for the pages below it. */
-final class TreePage extends StoreEntry {
+public final class TreePage extends StoreEntry {
 
     private static final int ITEMS_MAX = 32;
     private static final int BYTES_MAX = 8 << 10;
 
-    static final class Item {
+    public static final class Item {
         /** A row's sort key and stored form. In a branch, no earlier row is above this, and no row of the child is below it. */
         final byte[] id;
 
         final int orderBytes;
 
         /** The number of the page below; 0 in a leaf. */
-        final long child;
+        public final long child;
 
-        long rows;
-        long marked;
+        public long rows;
+        public long marked;
 
         /** The rows that have no note. */
         long blank;
 
         /** A row's note, or the stored summaries of a child. Empty if unknown. */
-        byte[] data = Bytes.EMPTY;
+        public byte[] data = Bytes.EMPTY;
 
         // These save look-ups. A store evicts all its entries at once, so a child stays as long as its parent.
         @Nullable
         TreePage page;
 
-        @Nullable
-        Object @Nullable [] summaries;
+        public @Nullable Object @Nullable [] summaries;
 
         Item(byte[] id, int orderBytes, long child) {
             this.id = id;
@@ -48,12 +47,11 @@ final class TreePage extends StoreEntry {
             this.child = child;
         }
 
-        byte[] order() {
+        public byte[] order() {
             return Arrays.copyOf(id, orderBytes);
         }
 
-        @Nullable
-        Object[] row() {
+        public @Nullable Object[] row() {
             return StoredRows.read(id, orderBytes);
         }
 
@@ -70,7 +68,7 @@ final class TreePage extends StoreEntry {
         }
     }
 
-    final List<Item> items = new ArrayList<>();
+    public final List<Item> items = new ArrayList<>();
 
     /** In the root: the highest number that a page has had. */
     long lastNumber;
@@ -95,7 +93,7 @@ final class TreePage extends StoreEntry {
         }
     }
 
-    boolean isLeaf() {
+    public boolean isLeaf() {
         return items.isEmpty() || items.get(0).child == 0;
     }
 
@@ -140,12 +138,12 @@ final class TreePage extends StoreEntry {
     }
 
     @Override
-    boolean recurs() {
+    public boolean recurs() {
         return true;
     }
 
     @Override
-    byte @Nullable [] toBytes() {
+    public byte @Nullable [] toBytes() {
         if (items.isEmpty()) {
             return null;
         }

@@ -1,6 +1,6 @@
-package dev.millrace.streams.operator.relation;
+package dev.millrace.streams.operator.relation.store;
 
-import dev.millrace.streams.operator.relation.TreePage.Item;
+import dev.millrace.streams.operator.relation.store.TreePage.Item;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Sorted rows in a B-tree whose branches count the rows below them. So a row is found by its position as fast as by its key. Each row has a
  * note and a mark for the tree's user. Pages are split when full and deleted when empty, but never merged. Valid until the store's next flush.
  */
-final class RowTree {
+public final class RowTree {
 
     /** An item, and the way to it. */
     private record Path(@Nullable Path parent, TreePage page, int at, long position) {
@@ -25,17 +25,17 @@ final class RowTree {
     private final byte[] key;
     private TreePage root;
 
-    RowTree(RowStore store, byte[] key) {
+    public RowTree(RowStore store, byte[] key) {
         this.store = store;
         this.key = key;
         this.root = store.entry(key, TreePage::new);
     }
 
-    TreePage root() {
+    public TreePage root() {
         return root;
     }
 
-    TreePage below(Item branch) {
+    public TreePage below(Item branch) {
         if (branch.page == null) {
             branch.page = store.entry(Member.concat(key, SortKeys.of(branch.child)), TreePage::new);
         }
@@ -43,27 +43,27 @@ final class RowTree {
     }
 
     /** Frees memory during long work. The caller must hold no other entry of the store. */
-    void relieve() {
+    public void relieve() {
         if (store.relieve()) {
             root = store.entry(key, TreePage::new);
         }
     }
 
-    long size() {
+    public long size() {
         return root.sum(item -> item.rows);
     }
 
-    Item get(long position) {
+    public Item get(long position) {
         return find(position).item();
     }
 
     /** Returns the number of rows before a sort key. */
-    long countBefore(byte[] order) {
+    public long countBefore(byte[] order) {
         return find(order).position;
     }
 
     /** Adds one copy of a row, with a mark and without a note. */
-    void add(byte[] order, @Nullable Object[] row) {
+    public void add(byte[] order, @Nullable Object[] row) {
         var item = new Item(Member.of(order, row).id, order.length, 0);
         item.rows = 1;
         item.marked = 1;
@@ -74,7 +74,7 @@ final class RowTree {
     }
 
     /** Returns the position of a row's first copy. */
-    long positionOf(byte[] order, @Nullable Object[] row) {
+    public long positionOf(byte[] order, @Nullable Object[] row) {
         byte[] id = Member.of(order, row).id;
         long position = countBefore(id);
         if (position == size() || !Arrays.equals(get(position).id, id)) {
@@ -83,18 +83,18 @@ final class RowTree {
         return position;
     }
 
-    Item remove(long position) {
+    public Item remove(long position) {
         Path path = find(position);
         Item item = path.page.items.remove(path.at);
         onChanged(path, -1, -item.marked, -item.blank);
         return item;
     }
 
-    void mark(long position) {
+    public void mark(long position) {
         annotate(position, get(position).data, true);
     }
 
-    void annotate(long position, byte[] note, boolean isMarked) {
+    public void annotate(long position, byte[] note, boolean isMarked) {
         Path path = find(position);
         Item item = path.item();
         long marked = (isMarked ? 1 : 0) - item.marked;
@@ -108,12 +108,12 @@ final class RowTree {
     }
 
     /** Returns the first position from this one on whose row has a mark, or -1. */
-    long nextMarked(long from) {
+    public long nextMarked(long from) {
         return next(root, 0, from, item -> item.marked);
     }
 
     /** Returns the first position whose row has no note, or -1. */
-    long firstBlank() {
+    public long firstBlank() {
         return next(root, 0, 0, item -> item.blank);
     }
 

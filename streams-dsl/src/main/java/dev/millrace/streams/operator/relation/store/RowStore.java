@@ -1,4 +1,4 @@
-package dev.millrace.streams.operator.relation;
+package dev.millrace.streams.operator.relation.store;
 
 import static java.util.Objects.requireNonNull;
 
@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  * The state of one operator. Entries change as objects, and reach the changelog once for each commit. A {@linkplain #key key} begins with its
  * deadline, so the entries that expire are the first of the table.
  */
-final class RowStore implements RestorableStore, TableOwner {
+public final class RowStore implements RestorableStore, TableOwner {
 
     /** The deadline of all keys in a store without expiry. */
-    static final long NO_DEADLINE = 0;
+    public static final long NO_DEADLINE = 0;
 
     /** An estimate of an entry's heap, beside its {@linkplain StoreEntry#objectBytes objects}: a fixed part, and a multiple of its bytes. */
     private static final int ENTRY_BYTES = 160;
@@ -45,7 +45,7 @@ final class RowStore implements RestorableStore, TableOwner {
     /** So few entries rarely outlive a collection of the young generation. */
     private static final int NEW_ENTRIES_MAX = 1024;
 
-    record Due(long deadlineMs, long part, byte[] key, byte[] value) {}
+    public record Due(long deadlineMs, long part, byte[] key, byte[] value) {}
 
     private final StoreSetup setup;
     private final MemoryAccount memory;
@@ -68,14 +68,14 @@ final class RowStore implements RestorableStore, TableOwner {
     /** No entry has an earlier deadline. */
     private long firstDeadlineMs = Long.MIN_VALUE;
 
-    RowStore(StoreSetup setup, MemoryAccount memory) {
+    public RowStore(StoreSetup setup, MemoryAccount memory) {
         this.setup = setup;
         this.memory = memory;
         this.table = setup.tables().open(setup.topic(), this);
     }
 
     /** @param part tells apart the operator's kinds of entries */
-    byte[] key(long deadlineMs, int part, @Nullable Object[] row, int[] columns) {
+    public byte[] key(long deadlineMs, int part, @Nullable Object[] row, int[] columns) {
         firstDeadlineMs = Math.min(firstDeadlineMs, deadlineMs);
         keys.begin(0);
         OrderedNumbers.write(deadlineMs, keys);
@@ -87,12 +87,12 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     /** Returns the key of a part that has only one. */
-    byte[] key(int part) {
+    public byte[] key(int part) {
         return key(NO_DEADLINE, part, new Object[0], new int[0]);
     }
 
     /** Returns the entry of a key, also if it has no value. */
-    <E extends StoreEntry> E entry(byte[] key, Function<byte @Nullable [], E> reader) {
+    public <E extends StoreEntry> E entry(byte[] key, Function<byte @Nullable [], E> reader) {
         return entry(key, table::get, reader);
     }
 
@@ -110,7 +110,7 @@ final class RowStore implements RestorableStore, TableOwner {
 
     /** Returns the entry of a key for reading only. A key without a value is not cached, since a load may look up very many of those. */
     @SuppressWarnings("unchecked") // A key's part decides its class.
-    <E extends StoreEntry> E peek(byte[] key, Function<byte @Nullable [], E> reader) {
+    public <E extends StoreEntry> E peek(byte[] key, Function<byte @Nullable [], E> reader) {
         StoreEntry known = cache.get(new ByteKey(key));
         if (known != null) {
             return (E) known;
@@ -119,7 +119,7 @@ final class RowStore implements RestorableStore, TableOwner {
         return stored == null ? reader.apply(null) : admit(key, stored, reader.apply(stored));
     }
 
-    RowBag bag(byte[] key) {
+    public RowBag bag(byte[] key) {
         return entry(key, stored -> new RowBag(this, stored));
     }
 
@@ -137,7 +137,7 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     /** Counts the memory that an entry has gained or lost since it was last measured. */
-    void grow(StoreEntry entry, long bytes) {
+    public void grow(StoreEntry entry, long bytes) {
         if (bytes != 0) {
             setHeapBytes(entry, entry.heapBytes + (int) bytes);
         }
@@ -151,13 +151,13 @@ final class RowStore implements RestorableStore, TableOwner {
         memory.onGrowth(Math.max(0, growth));
     }
 
-    void set(StoreEntry.Plain entry, @Nullable Object @Nullable [] row) {
+    public void set(StoreEntry.Plain entry, @Nullable Object @Nullable [] row) {
         entry.row = row;
         onChanged(entry);
         write();
     }
 
-    void onChanged(StoreEntry entry) {
+    public void onChanged(StoreEntry entry) {
         if (!entry.unwritten) {
             entry.unwritten = true;
             unwritten.add(entry);
@@ -165,24 +165,24 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     /** Reads a key that never has an entry. */
-    byte @Nullable [] get(byte[] key) {
+    public byte @Nullable [] get(byte[] key) {
         return table.get(key);
     }
 
     /** Writes a key that never has an entry, and logs it at once. */
-    void put(byte[] key, byte @Nullable [] value, long nowMs) {
+    public void put(byte[] key, byte @Nullable [] value, long nowMs) {
         table.put(key, value);
         setup.changelog().append(key, value, nowMs);
         memory.onGrowth(key.length + (value == null ? 0 : value.length));
     }
 
-    Cursor scan(KeyRange range, boolean forward) {
+    public Cursor scan(KeyRange range, boolean forward) {
         write();
         return table.scan(range, forward);
     }
 
     /** Deletes the entries up to a deadline, in the order of their keys. Returns false if the time was up before. A flush must follow. */
-    boolean expire(long deadlineMs, Consumer<Due> action, BooleanSupplier timeIsUp) {
+    public boolean expire(long deadlineMs, Consumer<Due> action, BooleanSupplier timeIsUp) {
         if (deadlineMs < firstDeadlineMs) {
             return true;
         }
@@ -246,7 +246,7 @@ final class RowStore implements RestorableStore, TableOwner {
         }
     }
 
-    boolean hasManyNewChanges() {
+    public boolean hasManyNewChanges() {
         return unwritten.size() - keptUnwritten + unlogged.size() - keptUnlogged >= NEW_ENTRIES_MAX;
     }
 
@@ -254,7 +254,7 @@ final class RowStore implements RestorableStore, TableOwner {
      * Flushes only the new keys that are unlikely to recur, so that the rows of a load don't pile up as objects. If such a key changes again, it
      * waits for the flush like any other.
      */
-    void logNewKeys(long nowMs) {
+    public void logNewKeys(long nowMs) {
         logEarly(entry -> !entry.inChangelog && !entry.recurs(), nowMs);
     }
 
@@ -286,7 +286,7 @@ final class RowStore implements RestorableStore, TableOwner {
         return hasLoggedEarly;
     }
 
-    void flush(long nowMs) {
+    public void flush(long nowMs) {
         write();
         unlogged.forEach(entry -> log(entry, nowMs));
         unlogged.clear();
@@ -295,7 +295,7 @@ final class RowStore implements RestorableStore, TableOwner {
     }
 
     /** Returns the memory that {@link #spill} would free. */
-    long spillableBytes(boolean allEntries) {
+    public long spillableBytes(boolean allEntries) {
         return Math.max(tableBytes(), allEntries ? cachedBytes : singleUseBytes);
     }
 
@@ -304,7 +304,7 @@ final class RowStore implements RestorableStore, TableOwner {
      *
      * @param allEntries whether no operator keeps an entry; the call then counts as a flush. Otherwise the entries that recur stay
      */
-    void spill(boolean allEntries, long nowMs) {
+    public void spill(boolean allEntries, long nowMs) {
         if (tableBytes() > (allEntries ? cachedBytes : singleUseBytes)) {
             table.spill();
         } else if (allEntries) {

@@ -1,4 +1,4 @@
-package dev.millrace.streams.operator.relation;
+package dev.millrace.streams.operator.relation.store;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -6,10 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates the heap that pending rows take, in bytes. */
-final class HeapSizes {
+public final class HeapSizes {
 
     /** An entry of a linked map, with a small object as its key and another as its value. */
-    static final int MAP_ENTRY = 144;
+    public static final int MAP_ENTRY = 144;
 
     /** An array without its elements, or a reference with a boxed number, a time or the head of a text. */
     private static final int OBJECT = 40;
@@ -17,7 +17,7 @@ final class HeapSizes {
     private HeapSizes() {}
 
     /** Returns the size of a row with its values; 0 for null. */
-    static long of(@Nullable Object @Nullable [] row) {
+    public static long of(@Nullable Object @Nullable [] row) {
         if (row == null) {
             return 0;
         }
@@ -29,7 +29,7 @@ final class HeapSizes {
     }
 
     /** Returns the part of a value's size that differs between values of its type. */
-    static long ofContents(@Nullable Object value) {
+    public static long ofContents(@Nullable Object value) {
         if (value instanceof String text) {
             return 2L * text.length();
         } else if (value instanceof byte[] array) {

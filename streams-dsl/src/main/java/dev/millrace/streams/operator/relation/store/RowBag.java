@@ -1,4 +1,4 @@
-package dev.millrace.streams.operator.relation;
+package dev.millrace.streams.operator.relation.store;
 
 import static java.util.Objects.requireNonNull;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The rows of one key, sorted, with their numbers of copies. A few small rows are part of the key's own entry, which one look-up reads.
  * Beyond that, each has an entry behind it, so that a bag need not fit into the memory or into a record.
  */
-final class RowBag extends StoreEntry {
+public final class RowBag extends StoreEntry {
 
     private static final int INLINE_ROWS_MAX = 8;
     private static final int INLINE_BYTES_MAX = 1024;
@@ -56,7 +56,7 @@ final class RowBag extends StoreEntry {
     }
 
     /** Returns a bag of one row or none, which is not part of the store and must not be changed. */
-    static RowBag detached(RowStore store, @Nullable Object @Nullable [] row) {
+    public static RowBag detached(RowStore store, @Nullable Object @Nullable [] row) {
         var bag = new RowBag(store, null);
         if (row != null) {
             Member member = Member.of(Bytes.EMPTY, row);
@@ -68,29 +68,29 @@ final class RowBag extends StoreEntry {
     }
 
     /** Returns the copies of all rows. */
-    long size() {
+    public long size() {
         return size;
     }
 
-    boolean isInline() {
+    public boolean isInline() {
         return size == 0 || inline.length > 0;
     }
 
     /** Adds or removes copies of a row, and returns their new number. The row takes the given one's number of partners. */
-    long add(Member row, long weight) {
+    public long add(Member row, long weight) {
         return add(row, weight, 1);
     }
 
     /** Adds a row, with higher limits for the key's own entry. It suits the few best rows, and values that are added once. */
-    void addInline(Member row, long weight) {
+    public void addInline(Member row, long weight) {
         add(row, weight, HIGHER_LIMITS);
     }
 
-    boolean contains(Member row) {
+    public boolean contains(Member row) {
         return copiesOf(row) > 0;
     }
 
-    long copiesOf(Member row) {
+    public long copiesOf(Member row) {
         for (Member member : inline) {
             if (Arrays.equals(member.id, row.id)) {
                 return member.copies;
@@ -163,12 +163,12 @@ final class RowBag extends StoreEntry {
     }
 
     /** Passes the rows to a visitor, in their order, until it returns false. */
-    void scan(Predicate<Member> visitor) {
+    public void scan(Predicate<Member> visitor) {
         scan(Bytes.EMPTY, true, visitor);
     }
 
     /** Passes the rows from a sort key on, or backwards those before it. */
-    void scan(byte[] order, boolean forward, Predicate<Member> visitor) {
+    public void scan(byte[] order, boolean forward, Predicate<Member> visitor) {
         if (isInline()) {
             Member[] members = inline;
             for (int step = 0; step < members.length; step++) {
@@ -193,25 +193,24 @@ final class RowBag extends StoreEntry {
     }
 
     /** Returns the first row from a sort key on, or null. */
-    @Nullable
-    Member first(byte[] order) {
+    public @Nullable Member first(byte[] order) {
         List<Member> found = new ArrayList<>(1);
         scan(order, true, member -> !found.add(member));
         return found.isEmpty() ? null : found.get(0);
     }
 
     @Override
-    int objectBytes() {
+    public int objectBytes() {
         return MEMBER_BYTES * inline.length;
     }
 
     @Override
-    boolean recurs() {
+    public boolean recurs() {
         return true;
     }
 
     @Override
-    byte @Nullable [] toBytes() {
+    public byte @Nullable [] toBytes() {
         if (size == 0) {
             return null;
         }

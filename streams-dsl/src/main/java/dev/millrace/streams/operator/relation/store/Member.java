@@ -1,4 +1,4 @@
-package dev.millrace.streams.operator.relation;
+package dev.millrace.streams.operator.relation.store;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
@@ -8,17 +8,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The copies of one row in a {@link RowBag}. */
-final class Member extends StoreEntry {
+public final class Member extends StoreEntry {
 
     /** The row's sort key, then its stored form. */
-    final byte[] id;
+    public final byte[] id;
 
     private final int orderBytes;
     private @Nullable Object @Nullable [] row;
-    long copies;
+    public long copies;
 
     /** The number of the row's partners, in a join that counts them. */
-    long partners;
+    public long partners;
 
     private Member(byte[] id, int orderBytes) {
         this.id = id;
@@ -26,7 +26,7 @@ final class Member extends StoreEntry {
     }
 
     /** Returns a member without copies. */
-    static Member of(byte[] order, @Nullable Object[] row) {
+    public static Member of(byte[] order, @Nullable Object[] row) {
         return new Member(concat(order, StoredRows.toBytes(row)), order.length);
     }
 
@@ -41,25 +41,24 @@ final class Member extends StoreEntry {
         }
     }
 
-    static byte[] concat(byte[] first, byte[] second) {
+    public static byte[] concat(byte[] first, byte[] second) {
         byte[] both = Arrays.copyOf(first, first.length + second.length);
         System.arraycopy(second, 0, both, first.length, second.length);
         return both;
     }
 
-    Member withoutCopies() {
+    public Member withoutCopies() {
         return new Member(id, orderBytes);
     }
 
-    @Nullable
-    Object[] row() {
+    public @Nullable Object[] row() {
         if (row == null) {
             row = StoredRows.read(id, orderBytes);
         }
         return row;
     }
 
-    byte[] order() {
+    public byte[] order() {
         return Arrays.copyOf(id, orderBytes);
     }
 
@@ -70,7 +69,7 @@ final class Member extends StoreEntry {
     }
 
     @Override
-    byte @Nullable [] toBytes() {
+    public byte @Nullable [] toBytes() {
         if (copies == 0) {
             return null;
         }
