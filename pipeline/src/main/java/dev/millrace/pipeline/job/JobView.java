@@ -2,7 +2,7 @@ package dev.millrace.pipeline.job;
 
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.plan.TopicLayout;
-import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.count.DroppedRecords;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.state.StoreReader;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.SessionWindows;
 import dev.millrace.streams.kstream.TimeWindows;
-import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.count.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,8 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.process.count.DroppedRecords;
+import dev.millrace.streams.process.count.InputGaps;
+import dev.millrace.streams.process.count.TopicCounts;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the work of an application since its start. Tasks add to it; any thread reads it. */

@@ -8,8 +8,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the changelogs of a task. With at-least-once, their records wait here for the {@link OrderedCommit}. */
-final class HeldChanges {
+/** Writes the changelogs of a task. With at-least-once, their records wait here for the {@link dev.millrace.streams.process.schedule.OrderedCommit}. */
+public final class HeldChanges {
 
     /** The heap that a held change takes besides the bytes of key and value. */
     private static final long CHANGE_BYTES = 80;
@@ -53,12 +53,12 @@ final class HeldChanges {
         heapBytes += bytesOf(change);
     }
 
-    long heapBytes() {
+    public long heapBytes() {
         return heapBytes;
     }
 
     /** Sends the changes of the last operator that has any. Returns false if there is none. */
-    boolean sendLast() {
+    public boolean sendLast() {
         Map.Entry<Integer, List<Change>> last = byOperator.pollLastEntry();
         if (last == null) {
             return false;
@@ -71,7 +71,7 @@ final class HeldChanges {
     }
 
     /** Runs an action whose changes are sent at once. No change may be held, or they would overtake it. */
-    void bypass(Runnable action) {
+    public void bypass(Runnable action) {
         boolean held = holds;
         holds = false;
         try {

@@ -68,7 +68,7 @@ public final class LocalExchange {
     }
 
     /** Returns whether a task has to wait: for a route to open, for a reader that takes no records, or for the rows of tables, which go before its records. */
-    boolean holds(StreamTask task, InputLag lag) {
+    public boolean holds(StreamTask task, InputLag lag) {
         for (Bypass bypass : byTopic.values()) {
             if (bypass.holds(task, lag)) {
                 return true;
@@ -78,7 +78,7 @@ public final class LocalExchange {
     }
 
     /** Ends the step that the readers have made within the steps of their writers. */
-    void afterSteps(long nowMs) {
+    public void afterSteps(long nowMs) {
         for (Bypass bypass : byTopic.values()) {
             bypass.afterSteps(nowMs);
         }

@@ -91,7 +91,7 @@ public final class OperatorChain implements TaskGraph {
         context.mayBeReplay = false;
     }
 
-    HeldChanges changes() {
+    public HeldChanges changes() {
         return context.changes;
     }
 
@@ -268,7 +268,7 @@ public final class OperatorChain implements TaskGraph {
     }
 
     /** Deletes expired state. With at-least-once, that has to wait until the clocks are committed. */
-    void expire() {
+    public void expire() {
         if (!watermarks.isBehind()) {
             operators.values().forEach(Operator::expire);
         }

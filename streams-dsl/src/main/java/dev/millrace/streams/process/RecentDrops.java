@@ -1,8 +1,9 @@
 package dev.millrace.streams.process;
 
-import static dev.millrace.streams.process.DroppedRecords.SAMPLES_MAX;
+import static dev.millrace.streams.process.count.DroppedRecords.SAMPLES_MAX;
 
 import dev.millrace.streams.operator.OperatorContext;
+import dev.millrace.streams.process.count.DroppedRecords;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;

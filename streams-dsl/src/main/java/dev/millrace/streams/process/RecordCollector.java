@@ -45,7 +45,7 @@ public interface RecordCollector {
                 record.headers());
     }
 
-    /** Returns whether records that were sent after the last commit outlive a crash in part. Tasks then need an {@link OrderedCommit}. */
+    /** Returns whether records that were sent after the last commit outlive a crash in part. Tasks then need an {@link dev.millrace.streams.process.schedule.OrderedCommit}. */
     default boolean isAtLeastOnce() {
         return false;
     }

@@ -3,7 +3,7 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopicLayout;
-import dev.millrace.streams.process.Clock;
+import dev.millrace.streams.process.schedule.Clock;
 import dev.millrace.streams.runtime.commit.ManyTopics;
 import dev.millrace.streams.runtime.commit.TransactionTimeout;
 import dev.millrace.streams.runtime.group.GroupView;

@@ -2,9 +2,9 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.plan.InternalTopics;
-import dev.millrace.streams.process.Clock;
-import dev.millrace.streams.process.OrderedCommit;
 import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.schedule.Clock;
+import dev.millrace.streams.process.schedule.OrderedCommit;
 import dev.millrace.streams.runtime.commit.FiniteCommits;
 import dev.millrace.streams.runtime.commit.ProducerSession;
 import dev.millrace.streams.runtime.commit.RepartitionPurge;

@@ -1,8 +1,8 @@
 package dev.millrace.streams.runtime;
 
-import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
-import dev.millrace.streams.process.TaskTurns;
+import dev.millrace.streams.process.schedule.Clock;
+import dev.millrace.streams.process.schedule.TaskTurns;
 import dev.millrace.streams.runtime.commit.ProducerSession;
 import dev.millrace.streams.runtime.input.ConsumerLag;
 import dev.millrace.streams.runtime.input.InputStatus;

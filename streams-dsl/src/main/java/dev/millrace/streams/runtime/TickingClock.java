@@ -1,6 +1,6 @@
 package dev.millrace.streams.runtime;
 
-import dev.millrace.streams.process.Clock;
+import dev.millrace.streams.process.schedule.Clock;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -16,6 +16,8 @@ import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.WatermarkPlan;
+import dev.millrace.streams.process.schedule.Clock;
+import dev.millrace.streams.process.schedule.TaskTurns;
 import dev.millrace.streams.state.table.Tables;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -28,7 +28,7 @@ import dev.millrace.streams.Topology;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.TimeWindows;
-import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.count.DroppedRecords;
 import dev.millrace.testing.Patience;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import dev.millrace.console.peers.Question;
 import dev.millrace.pipeline.job.JobTask;
 import dev.millrace.pipeline.job.JobTopology;
 import dev.millrace.pipeline.job.JobView;
-import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.count.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
 import java.util.HashMap;
 import java.util.List;

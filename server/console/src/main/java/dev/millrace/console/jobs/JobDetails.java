@@ -2,7 +2,7 @@ package dev.millrace.console.jobs;
 
 import dev.millrace.console.peers.Peers;
 import dev.millrace.pipeline.job.JobTopology;
-import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.count.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package dev.millrace.console.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.streams.process.DroppedRecords.Position;
-import dev.millrace.streams.process.DroppedRecords.Reason;
-import dev.millrace.streams.process.DroppedRecords.Sample;
-import dev.millrace.streams.process.DroppedRecords.Tally;
+import dev.millrace.streams.process.count.DroppedRecords.Position;
+import dev.millrace.streams.process.count.DroppedRecords.Reason;
+import dev.millrace.streams.process.count.DroppedRecords.Sample;
+import dev.millrace.streams.process.count.DroppedRecords.Tally;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

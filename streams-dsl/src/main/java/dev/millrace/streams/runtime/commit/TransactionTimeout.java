@@ -32,7 +32,7 @@ public final class TransactionTimeout {
      * Starts with the default.
      *
      * @param plannedMs the commit interval, and the longest wait for calls
-     * @param runningMs see {@link dev.millrace.streams.process.Clock#runningMs}
+     * @param runningMs see {@link dev.millrace.streams.process.schedule.Clock#runningMs}
      */
     public TransactionTimeout(long plannedMs, LongSupplier runningMs) {
         this.defaultMs = Math.min(plannedMs, Integer.MAX_VALUE - SPARE_MS) + SPARE_MS;

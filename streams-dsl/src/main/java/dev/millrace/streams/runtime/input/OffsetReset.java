@@ -3,7 +3,7 @@ package dev.millrace.streams.runtime.input;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
-import dev.millrace.streams.process.InputGaps;
+import dev.millrace.streams.process.count.InputGaps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.operator.MemoryAccount;
-import dev.millrace.streams.process.Clock;
+import dev.millrace.streams.process.schedule.Clock;
 import dev.millrace.streams.runtime.commit.DeliveredOffsets;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.TableOwner;

@@ -1,4 +1,4 @@
-package dev.millrace.streams.process;
+package dev.millrace.streams.process.count;
 
 import java.util.Map;
 import java.util.Set;

@@ -1,5 +1,7 @@
-package dev.millrace.streams.process;
+package dev.millrace.streams.process.schedule;
 
+import dev.millrace.streams.process.OperatorChain;
+import dev.millrace.streams.process.StreamTask;
 import java.util.List;
 
 /**

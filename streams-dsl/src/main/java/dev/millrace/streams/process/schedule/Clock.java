@@ -1,4 +1,4 @@
-package dev.millrace.streams.process;
+package dev.millrace.streams.process.schedule;
 
 /** A monotonic clock in milliseconds. Only differences are meaningful. */
 public interface Clock {

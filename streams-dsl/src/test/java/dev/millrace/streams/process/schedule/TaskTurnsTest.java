@@ -1,4 +1,4 @@
-package dev.millrace.streams.process;
+package dev.millrace.streams.process.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,14 @@ import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
+import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.process.Defaults;
+import dev.millrace.streams.process.FailurePolicy;
+import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.LocalExchange;
+import dev.millrace.streams.process.RecordCollector;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskBlueprint;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,9 @@
-package dev.millrace.streams.process;
+package dev.millrace.streams.process.schedule;
 
 import dev.millrace.streams.operator.MemoryAccount;
+import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.LocalExchange;
+import dev.millrace.streams.process.StreamTask;
 import java.util.List;
 
 /**

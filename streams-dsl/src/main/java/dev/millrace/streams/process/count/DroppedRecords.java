@@ -1,4 +1,4 @@
-package dev.millrace.streams.process;
+package dev.millrace.streams.process.count;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +56,7 @@ public final class DroppedRecords {
         });
     }
 
-    /** Returns the tallies since the instance's start. They follow the {@link Counters} within a fraction of a second. */
+    /** Returns the tallies since the instance's start. They follow the {@link dev.millrace.streams.process.Counters} within a fraction of a second. */
     public synchronized List<Tally> tallies() {
         return List.copyOf(tallies.values());
     }
