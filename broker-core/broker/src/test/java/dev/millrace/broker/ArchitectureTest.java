@@ -95,6 +95,7 @@ class ArchitectureTest {
             ".coordinator.share",
             ".coordinator",
             ".partition",
+            ".partition.directory",
             ".metadata.quorum.kraft",
             ".peer",
             ".metadata.quorum",

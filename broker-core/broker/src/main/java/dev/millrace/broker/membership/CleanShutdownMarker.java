@@ -2,7 +2,7 @@ package dev.millrace.broker.membership;
 
 import dev.millrace.broker.log.directory.AtomicFile;
 import dev.millrace.broker.log.disk.Disk;
-import dev.millrace.broker.partition.KafkaTakeover;
+import dev.millrace.broker.partition.directory.KafkaTakeover;
 import dev.millrace.broker.peer.BrokerSession;
 import java.io.IOException;
 import java.nio.ByteBuffer;

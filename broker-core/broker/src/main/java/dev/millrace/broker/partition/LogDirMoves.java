@@ -2,7 +2,10 @@ package dev.millrace.broker.partition;
 
 import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.log.disk.Disk;
-import dev.millrace.broker.partition.LogDirectories.Place;
+import dev.millrace.broker.partition.directory.DirectoryNames;
+import dev.millrace.broker.partition.directory.LogDirectories;
+import dev.millrace.broker.partition.directory.LogDirectories.Place;
+import dev.millrace.broker.partition.directory.StorageFault;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.io.IOException;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.millrace.broker.partition;
 
 import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.metadata.image.PartitionImage;
+import dev.millrace.broker.partition.directory.StorageFault;
 import dev.millrace.broker.statemachine.Loop;
 import java.io.IOException;
 import java.util.Objects;

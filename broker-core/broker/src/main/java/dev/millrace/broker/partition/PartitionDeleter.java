@@ -1,6 +1,9 @@
 package dev.millrace.broker.partition;
 
 import dev.millrace.broker.log.PartitionLog;
+import dev.millrace.broker.partition.directory.DirectoryNames;
+import dev.millrace.broker.partition.directory.LogDirectories;
+import dev.millrace.broker.partition.directory.StrayDirectories;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

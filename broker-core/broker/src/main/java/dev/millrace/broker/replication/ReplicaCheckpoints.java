@@ -1,9 +1,9 @@
 package dev.millrace.broker.replication;
 
 import dev.millrace.broker.log.disk.Disk;
-import dev.millrace.broker.partition.OffsetCheckpoint;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.Partitions;
+import dev.millrace.broker.partition.directory.OffsetCheckpoint;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;

@@ -25,16 +25,16 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** The partitions of a broker in virtual time, with two loops and the log directories /first and /second. */
-abstract class PartitionsTestBase {
+public abstract class PartitionsTestBase {
 
-    static final Uuid ORDERS = new Uuid(1, 1);
-    static final Uuid USERS = new Uuid(1, 2);
+    public static final Uuid ORDERS = new Uuid(1, 1);
+    public static final Uuid USERS = new Uuid(1, 2);
 
     final ManualLoop loop = new ManualLoop(1_000_000);
     final ManualLoop otherLoop = new ManualLoop(1_000_000);
     final ManualLoop diskPool = new ManualLoop();
-    final SimulatedDisk disk = new SimulatedDisk(1, "/first");
-    final SimulatedDisk otherDisk = new SimulatedDisk(2, "/second");
+    public final SimulatedDisk disk = new SimulatedDisk(1, "/first");
+    public final SimulatedDisk otherDisk = new SimulatedDisk(2, "/second");
 
     /** Notifications since the last check. */
     final List<String> notifications = new ArrayList<>();
@@ -44,16 +44,16 @@ abstract class PartitionsTestBase {
 
     private long version;
     ManualMetadataLog log;
-    Partitions partitions;
+    public Partitions partitions;
 
     /** Makes the next start one in a cluster. */
-    RemovedReplicas removed;
+    public RemovedReplicas removed;
 
     /** Whether the next changes stand for snapshots. */
-    boolean fromSnapshot;
+    public boolean fromSnapshot;
 
     /** Starts a broker on the contents of the disks and the given metadata log. */
-    void start(MetadataEntry... entries) throws IOException {
+    public void start(MetadataEntry... entries) throws IOException {
         log = new ManualMetadataLog().given(entries);
         version = entries.length;
         ClusterMetadata metadata = new ClusterMetadata(
@@ -94,11 +94,11 @@ abstract class PartitionsTestBase {
     }
 
     /** Kills the process and starts another one. */
-    void restart(MetadataEvent... known) throws IOException {
+    public void restart(MetadataEvent... known) throws IOException {
         restartOn(new MetadataEntry(0, 0, List.of(known)));
     }
 
-    void restartOn(MetadataEntry... entries) throws IOException {
+    public void restartOn(MetadataEntry... entries) throws IOException {
         disk.killProcess();
         otherDisk.killProcess();
         partitions.close(() -> {});
@@ -133,7 +133,7 @@ abstract class PartitionsTestBase {
         } while (diskPool.hasTasks() || loop.hasTasks());
     }
 
-    void advance(long ms) {
+    public void advance(long ms) {
         loop.advance(ms);
         otherLoop.advance(ms);
         settle();
@@ -143,12 +143,12 @@ abstract class PartitionsTestBase {
         return new MetadataEntry(0, version++, List.of(events));
     }
 
-    void happens(MetadataEvent... events) {
+    public void happens(MetadataEvent... events) {
         log.commit(entry(events));
         settle();
     }
 
-    static MetadataEvent[] topic(String name, Uuid id, int count) {
+    public static MetadataEvent[] topic(String name, Uuid id, int count) {
         List<MetadataEvent> events = new ArrayList<>();
         events.add(new MetadataEvent.TopicCreated(name, id));
         for (int partition = 0; partition < count; partition++) {
@@ -157,7 +157,7 @@ abstract class PartitionsTestBase {
         return events.toArray(new MetadataEvent[0]);
     }
 
-    static MetadataEvent added(Uuid id, int partition) {
+    public static MetadataEvent added(Uuid id, int partition) {
         return new MetadataEvent.PartitionAdded(id, new PartitionImage(partition, 1, 0, 0, List.of(1), List.of(1)));
     }
 
@@ -165,18 +165,18 @@ abstract class PartitionsTestBase {
         return new MetadataEvent.ConfigChanged(new ConfigResource(ConfigResource.Type.TOPIC, topic), name, value);
     }
 
-    static MetadataEvent cordon(String logDirs) {
+    public static MetadataEvent cordon(String logDirs) {
         return new MetadataEvent.ConfigChanged(
                 new ConfigResource(ConfigResource.Type.BROKER, "1"), "cordoned.log.dirs", logDirs);
     }
 
-    Partition partition(Uuid topic, int number) {
+    public Partition partition(Uuid topic, int number) {
         Partition partition = partitions.find(topic, number);
         assertThat(partition).isNotNull();
         return partition;
     }
 
-    RecordedCallback<AppendResult> append(Uuid topic, int number, String value) {
+    public RecordedCallback<AppendResult> append(Uuid topic, int number, String value) {
         RecordedCallback<AppendResult> callback = new RecordedCallback<>();
         partition(topic, number).writes().append(Batches.of(loop.nowMs(), value), (short) -1, 60_000, callback);
         settle();

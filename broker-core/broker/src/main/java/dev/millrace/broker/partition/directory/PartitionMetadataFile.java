@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.disk.DiskFile;

@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.LogImport;
 import dev.millrace.broker.log.disk.Disk;
@@ -17,7 +17,7 @@ public final class KafkaTakeover {
 
     private KafkaTakeover() {}
 
-    static void maybeRun(Disk disk) throws IOException {
+    public static void maybeRun(Disk disk) throws IOException {
         if (!disk.exists(OffsetCheckpoint.RECOVERY_POINTS.file)) {
             return;
         }

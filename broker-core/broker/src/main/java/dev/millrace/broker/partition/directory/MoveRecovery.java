@@ -1,7 +1,7 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.disk.Disk;
-import dev.millrace.broker.partition.LogDirectories.Place;
+import dev.millrace.broker.partition.directory.LogDirectories.Place;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

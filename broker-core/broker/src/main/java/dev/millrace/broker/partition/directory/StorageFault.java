@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.disk.DiskFullException;
 import dev.millrace.broker.log.disk.LogCorruptException;
@@ -6,7 +6,7 @@ import dev.millrace.broker.log.disk.TooManyOpenFiles;
 import java.io.IOException;
 
 /** Classifies a storage error by the part that must be taken out of service. */
-enum StorageFault {
+public enum StorageFault {
     /** The disk is full: nothing is taken out of service. */
     DISK_FULL,
 
@@ -18,7 +18,7 @@ enum StorageFault {
      */
     DIRECTORY;
 
-    static StorageFault of(Throwable error) {
+    public static StorageFault of(Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof DiskFullException) {
                 return DISK_FULL;

@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,7 @@ import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.MetadataEvent;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.RemovedReplicas;
+import dev.millrace.broker.partition.PartitionsTestBase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.LogCopy;
 import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.disk.RenamedDirectory;
-import dev.millrace.broker.partition.LogDirectories.Place;
+import dev.millrace.broker.partition.directory.LogDirectories.Place;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.Uuid;
  * </pre>
  * After a crash the marker file tells which of two directories is obsolete. Blocks on the disks; one thread at a time.
  */
-final class FutureReplica {
+public final class FutureReplica {
 
     private final Place place;
     private final Disk source;
@@ -35,7 +35,7 @@ final class FutureReplica {
     }
 
     /** Opens or creates the copy, like {@link LogCopy#open}. */
-    static FutureReplica open(
+    public static FutureReplica open(
             Place place, Disk source, TopicIdPartition id, PartitionLog log, long sourceEnd, long nowMs)
             throws IOException {
         create(place, id);
@@ -48,7 +48,7 @@ final class FutureReplica {
      * Creates the directory. Deletes an existing directory of another topic of the same name, because it is only
      * a copy.
      */
-    static void create(Place place, TopicIdPartition id) throws IOException {
+    public static void create(Place place, TopicIdPartition id) throws IOException {
         if (place.disk().exists(place.directory())) {
             Uuid owner = new PartitionMetadataFile(place.disk(), place.directory()).read();
             if (owner != null && !owner.equals(id.topicId())) {
@@ -58,12 +58,12 @@ final class FutureReplica {
         LogDirectories.prepare(place, id);
     }
 
-    LogCopy copy() {
+    public LogCopy copy() {
         return copy;
     }
 
     /** Flushes the copy and marks the source, so that only the rename is left to do. */
-    void prepareSwap() throws IOException {
+    public void prepareSwap() throws IOException {
         copy.log().flush();
         if (!marked) {
             source.open(marker(), true).close();
@@ -73,12 +73,12 @@ final class FutureReplica {
     }
 
     /** Returns whether {@link #swap} may be called. Partition's loop only. */
-    boolean isReady() {
+    public boolean isReady() {
         return marked && copy.isComplete();
     }
 
     /** Makes the future replica the current one. Partition's loop only. */
-    PartitionLog swap() throws IOException {
+    public PartitionLog swap() throws IOException {
         directory.takeFinalName();
         copy.log().onRenamed(copy.source().recoveryPoint());
         return copy.log();
@@ -88,14 +88,14 @@ final class FutureReplica {
      * Removes the marker after the rename failed or appeared to fail: the source stays the current replica in either
      * case.
      */
-    void revokeSwap() throws IOException {
+    public void revokeSwap() throws IOException {
         source.delete(marker());
         source.syncDirectory("");
         marked = false;
     }
 
     /** Deletes the replaced log once the rename is durable. */
-    void finishSwap(PartitionLog replaced, Executor remover) throws IOException {
+    public void finishSwap(PartitionLog replaced, Executor remover) throws IOException {
         place.disk().syncDirectory("");
         replaced.delete(remover);
         source.syncDirectory("");
@@ -103,7 +103,7 @@ final class FutureReplica {
     }
 
     /** Deletes the copy. */
-    void delete(Executor remover) throws IOException {
+    public void delete(Executor remover) throws IOException {
         if (marked) {
             revokeSwap();
         }

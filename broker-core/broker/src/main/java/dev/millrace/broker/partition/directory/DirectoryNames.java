@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import java.util.Locale;
 import org.apache.kafka.common.TopicIdPartition;
@@ -6,7 +6,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
 /** Builds and parses the names of partition directories, as Apache Kafka names them. Stateless. */
-final class DirectoryNames {
+public final class DirectoryNames {
 
     /**
      * Suffix of a future replica's directory: the copy that replaces the current replica once it has caught up
@@ -28,7 +28,7 @@ final class DirectoryNames {
 
     private DirectoryNames() {}
 
-    static String of(TopicIdPartition id) {
+    public static String of(TopicIdPartition id) {
         return of(id.topic(), id.partition());
     }
 
@@ -56,7 +56,7 @@ final class DirectoryNames {
     }
 
     /** The number distinguishes the name from leftovers of earlier moves. */
-    static String future(String directory, long nowMs, long number) {
+    public static String future(String directory, long nowMs, long number) {
         return directory + String.format(Locale.ROOT, ".%016x%016x", nowMs, number) + FUTURE_SUFFIX;
     }
 
@@ -74,7 +74,7 @@ final class DirectoryNames {
     }
 
     /** Returns whether the name of the partition's future replica would exceed the file system's limit. */
-    static boolean isTooLongToMove(String topic, int partition) {
+    public static boolean isTooLongToMove(String topic, int partition) {
         return future(of(topic, partition), 0, 0).length() > LENGTH_MAX;
     }
 

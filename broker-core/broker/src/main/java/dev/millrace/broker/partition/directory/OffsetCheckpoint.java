@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.directory.AtomicFile;
 import dev.millrace.broker.log.disk.Disk;

@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.disk.Disk;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * with a file that holds the topic id. The id keeps a recreated topic from getting the records of its deleted namesake.
  * Any thread, usually the disk pool's, because the methods block on the disk.
  */
-final class LogDirectories {
+public final class LogDirectories {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
 
@@ -57,10 +57,10 @@ final class LogDirectories {
     private Set<String> cordoned = Set.of();
 
     /** A partition's directory on one of the disks. */
-    record Place(Disk disk, String directory) {
+    public record Place(Disk disk, String directory) {
 
         /** Returns the path as the operator knows it. */
-        String description() {
+        public String description() {
             return disk.describe(directory);
         }
 
@@ -71,14 +71,14 @@ final class LogDirectories {
         }
     }
 
-    LogDirectories(List<Disk> disks) {
+    public LogDirectories(List<Disk> disks) {
         this.disks = List.copyOf(disks);
         this.counts = new int[disks.size()];
         this.offline = new boolean[disks.size()];
     }
 
     /** Marks a disk as failed: nothing is opened or created there. Returns false if it was offline already. */
-    synchronized boolean takeOffline(Disk disk) {
+    public synchronized boolean takeOffline(Disk disk) {
         int index = disks.indexOf(disk);
         if (offline[index]) {
             return false;
@@ -87,21 +87,21 @@ final class LogDirectories {
         return true;
     }
 
-    synchronized boolean isOffline(Disk disk) {
+    public synchronized boolean isOffline(Disk disk) {
         return offline[disks.indexOf(disk)];
     }
 
     /** Replaces the set of cordoned directories, given by path. */
-    synchronized void cordon(Set<String> logDirs) {
+    public synchronized void cordon(Set<String> logDirs) {
         cordoned = logDirs;
     }
 
-    synchronized boolean isCordoned(Disk disk) {
+    public synchronized boolean isCordoned(Disk disk) {
         return cordoned.contains(disk.describe(""));
     }
 
     /** Returns the disks that have not failed. */
-    synchronized List<Disk> online() {
+    public synchronized List<Disk> online() {
         return disks.stream().filter(disk -> !isOffline(disk)).toList();
     }
 
@@ -111,7 +111,7 @@ final class LogDirectories {
      *
      * @throws IOException when the disk can't be read
      */
-    synchronized List<Place> scan(Disk scanned) throws IOException {
+    public synchronized List<Place> scan(Disk scanned) throws IOException {
         List<Place> deleted = new ArrayList<>();
         for (Disk.Entry entry : scanned.list("")) {
             if (moveRecovery.found(scanned, entry) || !entry.directory()) {
@@ -162,7 +162,7 @@ final class LogDirectories {
      * @param onFailure receives a disk that fails during recovery
      * @throws KafkaException when a partition is on two disks with one topic id, and no marker tells which one is obsolete
      */
-    synchronized List<Place> recoverMoves(BiConsumer<Disk, IOException> onFailure) {
+    public synchronized List<Place> recoverMoves(BiConsumer<Disk, IOException> onFailure) {
         List<Place> deleted = new ArrayList<>();
         for (Place duplicate : duplicates) {
             Place other = new Place(
@@ -248,7 +248,7 @@ final class LogDirectories {
      *     be on an offline disk, so it must not be created elsewhere.
      * @throws LogDirOfflineException when the partition is, or may be, on an offline disk
      */
-    synchronized Place locate(TopicIdPartition id, boolean isNew) throws LogDirOfflineException {
+    public synchronized Place locate(TopicIdPartition id, boolean isNew) throws LogDirOfflineException {
         String name = DirectoryNames.of(id);
         Integer known = locations.get(name);
         if (possiblyMoved.contains(name)) {
@@ -272,7 +272,7 @@ final class LogDirectories {
     /**
      * Creates the directory of a partition if it is missing. An existing directory of another topic of the same name is renamed, not deleted, because no one asked for its deletion.
      */
-    static void prepare(Place place, TopicIdPartition id) throws IOException {
+    public static void prepare(Place place, TopicIdPartition id) throws IOException {
         PartitionMetadataFile file = new PartitionMetadataFile(place.disk(), place.directory());
         Uuid owner = file.read();
         if (id.topicId().equals(owner)) {
@@ -310,17 +310,17 @@ final class LogDirectories {
     }
 
     /** Returns whether the partition has a directory on any disk. */
-    synchronized boolean isKnown(TopicIdPartition id) {
+    public synchronized boolean isKnown(TopicIdPartition id) {
         return locations.containsKey(DirectoryNames.of(id));
     }
 
     /** Returns whether all log directories are online, so that a partition that was not found does not exist. */
-    boolean allOnline() {
+    public boolean allOnline() {
         return online().size() == disks.size();
     }
 
     /** Renames a directory, so that no partition uses it and no start deletes it. */
-    static void renameStray(Place place, Uuid owner) throws IOException {
+    public static void renameStray(Place place, Uuid owner) throws IOException {
         Disk disk = place.disk();
         String stray = DirectoryNames.stray(partitionOf(place), owner);
         for (int n = 1; disk.exists(stray); n++) {
@@ -341,7 +341,7 @@ final class LogDirectories {
     }
 
     /** Returns the paths of the directories that belong to no known partition. */
-    synchronized List<String> strays(BiPredicate<String, Integer> isKnown) {
+    public synchronized List<String> strays(BiPredicate<String, Integer> isKnown) {
         List<String> strays = new ArrayList<>();
         locations.forEach((name, disk) -> {
             if (!isKnown.test(DirectoryNames.topic(name), DirectoryNames.partition(name))) {
@@ -352,7 +352,7 @@ final class LogDirectories {
     }
 
     /** Sets the disk for a partition that does not exist yet (KIP-113). Has no effect on an existing one. */
-    synchronized void setPreferred(String topic, int partition, Disk disk) {
+    public synchronized void setPreferred(String topic, int partition, Disk disk) {
         String name = DirectoryNames.of(topic, partition);
         if (!locations.containsKey(name)) {
             preferred.put(name, disks.indexOf(disk));
@@ -363,29 +363,28 @@ final class LogDirectories {
     }
 
     /** Returns the future replica of a moving partition; null if it is not moving. */
-    synchronized @Nullable Place futureOf(TopicIdPartition id) {
+    public synchronized @Nullable Place futureOf(TopicIdPartition id) {
         return futureReplicas.get(DirectoryNames.of(id));
     }
 
     /** Records the start of a move. */
-    synchronized void beginMove(TopicIdPartition id, Place future) {
+    public synchronized void beginMove(TopicIdPartition id, Place future) {
         futureReplicas.put(DirectoryNames.of(id), future);
     }
 
     /** Records the end of a move. */
-    synchronized void endMove(TopicIdPartition id) {
+    public synchronized void endMove(TopicIdPartition id) {
         futureReplicas.remove(DirectoryNames.of(id));
     }
 
     /** Records that the future replica is now the current one. */
-    synchronized void onMoved(TopicIdPartition id) {
+    public synchronized void onMoved(TopicIdPartition id) {
         String name = DirectoryNames.of(id);
         put(new Place(Objects.requireNonNull(futureReplicas.remove(name)).disk(), name));
     }
 
     /** Returns the disk with this path from log.dirs; null if there is none. */
-    @Nullable
-    Disk named(String logDir) {
+    public @Nullable Disk named(String logDir) {
         return disks.stream()
                 .filter(disk -> disk.describe("").equals(logDir))
                 .findFirst()
@@ -393,7 +392,7 @@ final class LogDirectories {
     }
 
     /** Removes a partition whose directory is being deleted. Returns the directory, or null if there was none. */
-    synchronized @Nullable Place remove(TopicIdPartition id) {
+    public synchronized @Nullable Place remove(TopicIdPartition id) {
         String name = DirectoryNames.of(id);
         Integer index = locations.remove(name);
         if (index == null) {
@@ -404,7 +403,7 @@ final class LogDirectories {
     }
 
     /** Deletes a directory whose log is closed. If a crash interrupts it, the next start finishes the deletion. */
-    static void delete(Place place) throws IOException {
+    public static void delete(Place place) throws IOException {
         Place doomed = place.directory().endsWith(DirectoryNames.DELETED_SUFFIX) ? place : retire(place);
         deleteRecursively(doomed.disk(), doomed.directory());
     }
@@ -435,12 +434,12 @@ final class LogDirectories {
     }
 
     /** Returns the disk that holds the partition; null if there is none. */
-    synchronized @Nullable Disk diskOf(TopicIdPartition id) {
+    public synchronized @Nullable Disk diskOf(TopicIdPartition id) {
         Integer index = locations.get(DirectoryNames.of(id));
         return index == null ? null : disks.get(index);
     }
 
-    List<Disk> disks() {
+    public List<Disk> disks() {
         return disks;
     }
 }

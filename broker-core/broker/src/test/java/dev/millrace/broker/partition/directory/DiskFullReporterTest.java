@@ -1,12 +1,12 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
-import static dev.millrace.broker.partition.DiskFullReporter.REMINDER_INTERVAL_MS;
-import static dev.millrace.broker.partition.DiskFullReporter.Report.FIRST;
-import static dev.millrace.broker.partition.DiskFullReporter.Report.NOTHING;
-import static dev.millrace.broker.partition.DiskFullReporter.Report.REMINDER;
+import static dev.millrace.broker.partition.directory.DiskFullReporter.REMINDER_INTERVAL_MS;
+import static dev.millrace.broker.partition.directory.DiskFullReporter.Report.FIRST;
+import static dev.millrace.broker.partition.directory.DiskFullReporter.Report.NOTHING;
+import static dev.millrace.broker.partition.directory.DiskFullReporter.Report.REMINDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.partition.DiskFullReporter.Report;
+import dev.millrace.broker.partition.directory.DiskFullReporter.Report;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import dev.millrace.broker.log.directory.AtomicFile;
 import dev.millrace.broker.log.disk.Disk;
@@ -6,7 +6,7 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.RemovedReplicas;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.partition.LogDirectories.Place;
+import dev.millrace.broker.partition.directory.LogDirectories.Place;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * {@link RemovedReplicas}; otherwise it is renamed. A backup may also end between a replica's move and its return. So each log
  * directory stores the version of the last image that may have brought a replica back, and earlier moves don't count.
  */
-final class StrayDirectories {
+public final class StrayDirectories {
 
     private static final Logger LOG = LoggerFactory.getLogger(StrayDirectories.class);
 
@@ -52,7 +52,7 @@ final class StrayDirectories {
     private final List<Stray> strays = new ArrayList<>();
 
     /** @param removed null on a standalone node, which only chooses among directories with one name */
-    StrayDirectories(
+    public StrayDirectories(
             LogDirectories directories,
             int nodeId,
             @Nullable RemovedReplicas removed,
@@ -64,7 +64,7 @@ final class StrayDirectories {
     }
 
     /** Reads the owners of the scanned directories. Blocks on the disks. */
-    void read() {
+    public void read() {
         List<Place> places = removed == null ? directories.namesakes() : directories.all();
         for (Disk disk : directories.online()) {
             try {
@@ -98,7 +98,7 @@ final class StrayDirectories {
      *
      * @param image the first image; in a cluster it has this process's registration, and so all earlier decisions
      */
-    void select(ClusterImage image) {
+    public void select(ClusterImage image) {
         topicIds.forEach((place, topicId) -> {
             if (directories.isOffline(place.disk()) || isAssigned(place, topicId, image)) {
                 return;
@@ -131,7 +131,7 @@ final class StrayDirectories {
     }
 
     /** Returns whether {@link #remove} has work to do. */
-    boolean needsDisks() {
+    public boolean needsDisks() {
         return removed != null || !strays.isEmpty();
     }
 
@@ -140,7 +140,7 @@ final class StrayDirectories {
      *
      * @param discard deletes a renamed directory
      */
-    void remove(Consumer<Place> discard) {
+    public void remove(Consumer<Place> discard) {
         for (Stray stray : strays) {
             Place place = stray.place();
             try {
@@ -160,7 +160,7 @@ final class StrayDirectories {
     }
 
     /** Stores an image's version in the log directories of a cluster's broker. Blocks on the disks. */
-    void storeVersion(long version) {
+    public void storeVersion(long version) {
         if (removed == null) {
             return;
         }

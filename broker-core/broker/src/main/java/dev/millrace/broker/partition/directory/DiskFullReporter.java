@@ -1,4 +1,4 @@
-package dev.millrace.broker.partition;
+package dev.millrace.broker.partition.directory;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * recovers, and a reminder every minute for all of them. Producers retry many times a second, so logging every
  * rejection would flood the log. Any thread.
  */
-final class DiskFullReporter {
+public final class DiskFullReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullReporter.class);
 
@@ -21,14 +21,14 @@ final class DiskFullReporter {
     private long remindAtMs;
 
     /** The kind of log line that was written. */
-    enum Report {
+    public enum Report {
         NOTHING,
         FIRST,
         REMINDER
     }
 
     /** Records that the partition rejected an append. Returns the kind of log line written. */
-    synchronized Report onFull(TopicPartition partition, String error, long nowMs) {
+    public synchronized Report onFull(TopicPartition partition, String error, long nowMs) {
         if (full.isEmpty()) {
             remindAtMs = nowMs + REMINDER_INTERVAL_MS;
         }
@@ -45,7 +45,7 @@ final class DiskFullReporter {
     }
 
     /** Records that the partition accepts appends again or was deleted. Returns whether it was full. */
-    synchronized boolean onSpace(TopicPartition partition) {
+    public synchronized boolean onSpace(TopicPartition partition) {
         if (!full.remove(partition)) {
             return false;
         }
