@@ -60,6 +60,8 @@ class ArchitectureTest {
             "",
             ".metrics",
             ".network",
+            ".network.tls",
+            ".network.memory",
             ".tls",
             ".sasl",
             ".login",
@@ -285,7 +287,7 @@ class ArchitectureTest {
     static final ArchRule only_request_handling_uses_protocol_messages = noClasses()
             .that()
             .resideOutsideOfPackages(in(
-                    ".network",
+                    ".network..",
                     ".authorizer",
                     ".request..",
                     ".coordination..",
@@ -335,7 +337,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_network_and_wire_use_netty = noClasses()
             .that()
-            .resideOutsideOfPackages(in(".network", ".wire"))
+            .resideOutsideOfPackages(in(".network..", ".wire"))
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.netty.."));
 

@@ -1,6 +1,8 @@
 package dev.millrace.broker.network;
 
 import dev.millrace.broker.audit.AuditLog;
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.tls.TlsHandler;
 import io.netty.channel.Channel;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,10 @@
 package dev.millrace.broker.network;
 
 import dev.millrace.broker.config.SecuritySettings;
+import dev.millrace.broker.network.memory.AllocationFailedException;
+import dev.millrace.broker.network.memory.ConnectionBackpressure;
+import dev.millrace.broker.network.memory.ConnectionMemory;
+import dev.millrace.broker.network.memory.FrameReader;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;

@@ -2,6 +2,8 @@ package dev.millrace.broker.network;
 
 import dev.millrace.broker.audit.AuditLog;
 import dev.millrace.broker.login.Login;
+import dev.millrace.broker.network.memory.AllocationFailedException;
+import dev.millrace.broker.network.tls.TlsSessions;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.sasl.ServerExchange;

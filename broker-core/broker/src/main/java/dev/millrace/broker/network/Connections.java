@@ -1,5 +1,8 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.AllocationFailedException;
+import dev.millrace.broker.network.memory.RequestMemory;
+import dev.millrace.broker.network.memory.UnsentResponseMemory;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.thread.FatalErrorHandler;

@@ -2,6 +2,7 @@ package dev.millrace.broker.network;
 
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.metadata.image.ClientImage;
+import dev.millrace.broker.network.memory.RequestMemory;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.sasl.SaslListener;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.tls.TlsHandler;
 import dev.millrace.broker.tls.ReloadingSslFactory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

@@ -1,6 +1,8 @@
 package dev.millrace.broker.network;
 
 import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.memory.RequestMemory;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;

@@ -1,5 +1,6 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.AllocationFailedException;
 import dev.millrace.broker.wire.RequestCodec;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.memory.RequestMemory;
 import dev.millrace.broker.peer.ConnectionRefusedException;
 import dev.millrace.broker.thread.FatalErrorHandler;
 import io.netty.bootstrap.Bootstrap;

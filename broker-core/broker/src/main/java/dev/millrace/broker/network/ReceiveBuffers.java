@@ -1,5 +1,9 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.AllocationFailedException;
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.memory.RequestMemory;
+import dev.millrace.broker.network.tls.TlsHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -12,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * buffer. While request memory is scarce, reads are small: the size bounds the cost of thousands of connections that
  * Netty has already scheduled for reading.
  */
-final class ReceiveBuffers implements RecvByteBufAllocator {
+public final class ReceiveBuffers implements RecvByteBufAllocator {
 
     private static final int SCARCE_READ_BYTES = 512;
 
@@ -21,7 +25,7 @@ final class ReceiveBuffers implements RecvByteBufAllocator {
     private final RecvByteBufAllocator fallback = new AdaptiveRecvByteBufAllocator();
 
     /** Sets the buffers of a channel whose pipeline is complete. Encrypted bytes never go into a frame's buffer. */
-    static void install(Channel channel, RequestMemory memory, FrameReader frames) {
+    public static void install(Channel channel, RequestMemory memory, FrameReader frames) {
         boolean isPlain = channel.pipeline().get(TlsHandler.NAME) == null;
         channel.config().setRecvByteBufAllocator(new ReceiveBuffers(memory, isPlain ? frames : null));
     }

@@ -1,5 +1,6 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.LogSliceRegion;
 import dev.millrace.broker.wire.ResponseFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;

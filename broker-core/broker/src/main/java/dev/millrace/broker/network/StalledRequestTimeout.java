@@ -1,9 +1,10 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.network.memory.ConnectionMemory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes a connection that holds the overdraft of the {@link RequestMemory} but sends its request too slowly while
+ * Closes a connection that holds the overdraft of the {@link dev.millrace.broker.network.memory.RequestMemory} but sends its request too slowly while
  * others wait. Connection's loop only.
  */
 final class StalledRequestTimeout {

@@ -3,6 +3,10 @@ package dev.millrace.broker.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.log.segment.FakeSlice;
+import dev.millrace.broker.network.memory.ConnectionBackpressure;
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.memory.LogSliceRegion;
+import dev.millrace.broker.network.memory.RequestMemory;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.log.segment.FakeSlice;
+import dev.millrace.broker.network.memory.RequestMemory;
+import dev.millrace.broker.network.memory.UnsentResponseMemory;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;

@@ -1,5 +1,6 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.tls;
 
+import dev.millrace.broker.network.memory.AllocationFailedException;
 import io.netty.util.concurrent.FastThreadLocal;
 import java.nio.ByteBuffer;
 

@@ -1,4 +1,4 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * holds less than is free. Thousands of clients that never read therefore cost no more than a few. If these first
  * responses are so large that they exceed the ceiling, the connections that have waited longest are closed. Any thread.
  */
-final class UnsentResponseMemory {
+public final class UnsentResponseMemory {
 
     /** Maximum number of log bytes copied into one response. */
     private static final int COPIED_BYTES_MAX = 256 << 10;
@@ -34,7 +34,7 @@ final class UnsentResponseMemory {
 
     private long holdersBytes;
 
-    UnsentResponseMemory(long bytesMax, long ceilingBytes) {
+    public UnsentResponseMemory(long bytesMax, long ceilingBytes) {
         this.bytesMax = bytesMax;
         this.ceilingBytes = ceilingBytes;
     }
@@ -62,11 +62,11 @@ final class UnsentResponseMemory {
         holdersBytes -= bytes == null ? 0 : bytes;
     }
 
-    void change(long bytes) {
+    public void change(long bytes) {
         bytesHeld.addAndGet(bytes);
     }
 
-    long bytesHeld() {
+    public long bytesHeld() {
         return bytesHeld.get();
     }
 
@@ -76,7 +76,7 @@ final class UnsentResponseMemory {
     }
 
     /** Returns how many bytes of log data may be copied into a response instead of being sent from the file. */
-    int copiedBytesMax() {
+    public int copiedBytesMax() {
         return (int) Math.max(0, Math.min(COPIED_BYTES_MAX, (bytesMax - bytesHeld.get()) / COPIES_PER_FREE));
     }
 }

@@ -1,4 +1,4 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * its request is complete and answered. The overdraft lies outside the budget, so the others keep their shares. It goes to
  * the oldest and the newest waiting request in turn: a crowd that has stopped sending can't hold up either. Any thread.
  */
-final class RequestMemory {
+public final class RequestMemory {
 
     /** A connection that reads requests. */
-    interface Reader {
+    public interface Reader {
         /**
          * Called when the reader may continue; it must call {@link #mayRead} again. Any thread; never called from
          * within mayRead.
@@ -57,15 +57,15 @@ final class RequestMemory {
     private boolean newestIsNext;
     private long refused;
 
-    RequestMemory(long bytesMax) {
+    public RequestMemory(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    long bytesMax() {
+    public long bytesMax() {
         return bytesMax;
     }
 
-    long bytesHeld() {
+    public long bytesHeld() {
         return bytesHeld.get();
     }
 
@@ -73,7 +73,7 @@ final class RequestMemory {
         return bytesMax - bytesHeld.get();
     }
 
-    boolean isScarce() {
+    public boolean isScarce() {
         return bytesFree() < bytesMax / SCARCE_PART;
     }
 
@@ -82,7 +82,7 @@ final class RequestMemory {
     }
 
     /** Changes the number of held bytes. */
-    void change(long bytes) {
+    public void change(long bytes) {
         long free = bytesMax - bytesHeld.addAndGet(bytes);
         if (bytes < 0 && free > leastBytesWaiting) {
             resumeWaiters();

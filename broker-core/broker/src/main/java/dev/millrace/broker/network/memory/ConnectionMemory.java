@@ -1,12 +1,12 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import org.jspecify.annotations.Nullable;
 
 /** Tracks one connection's part of the {@link RequestMemory}. Connection's loop only. */
-final class ConnectionMemory {
+public final class ConnectionMemory {
 
     /** Interval for checking the progress of a request that blocks other connections. */
-    static final int STALL_MS = 250;
+    public static final int STALL_MS = 250;
 
     /** Minimum progress of such a request per interval. */
     static final int BYTES_IN_STALL_MS_MIN = 16 << 10;
@@ -22,13 +22,13 @@ final class ConnectionMemory {
     private boolean hasPlace;
     private @Nullable Object overdraftRequest;
 
-    ConnectionMemory(RequestMemory memory, RequestMemory.Reader reader) {
+    public ConnectionMemory(RequestMemory memory, RequestMemory.Reader reader) {
         this.memory = memory;
         this.reader = reader;
     }
 
     /** Updates the number of bytes that the connection holds. */
-    void set(long bytesNow) {
+    public void set(long bytesNow) {
         bytes = bytesNow;
         long counted = memory.hasOverdraft(reader) ? Math.min(bytesNow, bytesCounted) : bytesNow;
         if (counted != bytesCounted) {
@@ -39,7 +39,7 @@ final class ConnectionMemory {
     }
 
     /** Counts the connection's bytes in another budget from now on. */
-    void moveTo(RequestMemory other) {
+    public void moveTo(RequestMemory other) {
         long held = bytes;
         set(0);
         leave();
@@ -48,28 +48,28 @@ final class ConnectionMemory {
         set(held);
     }
 
-    void onReceived(int count) {
+    public void onReceived(int count) {
         bytesReceived += count;
     }
 
     /** Returns the memory into which the connection's buffer may grow. */
-    long bytesFree() {
+    public long bytesFree() {
         // A buffer that grew by each read alone would be copied as often.
         return memory.isOverdrawing(reader) ? Long.MAX_VALUE : memory.bytesFree();
     }
 
-    boolean mayRead(boolean partialRequest) {
+    public boolean mayRead(boolean partialRequest) {
         boolean mayRead = memory.mayRead(reader, bytes, partialRequest);
         hasPlace |= !mayRead;
         return mayRead;
     }
 
-    boolean isOverdrawing() {
+    public boolean isOverdrawing() {
         return memory.isOverdrawing(reader);
     }
 
     /** A request has arrived completely; it holds memory until {@link #onReleased}. */
-    void onRequestComplete(Object request) {
+    public void onRequestComplete(Object request) {
         if (hasPlace) {
             hasPlace = false;
             memory.giveUpPlace(reader);
@@ -82,14 +82,14 @@ final class ConnectionMemory {
 
     /** The decoded request takes the place of its frame. */
     @SuppressWarnings("ReferenceEquality")
-    void onDecoded(Object frame, Object request) {
+    public void onDecoded(Object frame, Object request) {
         if (overdraftRequest == frame) {
             overdraftRequest = request;
         }
     }
 
     @SuppressWarnings("ReferenceEquality")
-    void onReleased(Object request) {
+    public void onReleased(Object request) {
         if (overdraftRequest == request) {
             overdraftRequest = null;
             memory.endOverdraft(reader);
@@ -97,16 +97,16 @@ final class ConnectionMemory {
         }
     }
 
-    long bytesReceived() {
+    public long bytesReceived() {
         return bytesReceived;
     }
 
     /** Returns whether other connections wait for a request that has made too little progress. */
-    boolean isStalled(long bytesReceivedBefore) {
+    public boolean isStalled(long bytesReceivedBefore) {
         return isOverdrawing() && memory.hasWaiters() && bytesReceived - bytesReceivedBefore < BYTES_IN_STALL_MS_MIN;
     }
 
-    void leave() {
+    public void leave() {
         memory.leave(reader);
     }
 }

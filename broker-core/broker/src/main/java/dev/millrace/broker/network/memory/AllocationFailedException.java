@@ -1,4 +1,4 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import java.util.function.Supplier;
 
@@ -6,7 +6,7 @@ import java.util.function.Supplier;
  * Thrown when an allocation for a single connection fails while no shared state is being changed. The connection closes
  * and the broker continues. Anywhere else an OutOfMemoryError can leave state inconsistent.
  */
-final class AllocationFailedException extends RuntimeException {
+public final class AllocationFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ final class AllocationFailedException extends RuntimeException {
     }
 
     /** Runs code that does nothing but allocate. */
-    static <T> T allocate(Supplier<T> allocation) {
+    public static <T> T allocate(Supplier<T> allocation) {
         try {
             return allocation.get();
         } catch (OutOfMemoryError e) {

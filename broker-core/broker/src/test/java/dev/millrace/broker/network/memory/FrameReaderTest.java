@@ -1,4 +1,4 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import dev.millrace.broker.log.segment.LogSlice;
 import io.netty.channel.FileRegion;
@@ -9,12 +9,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /** Transfers a slice of the log to a socket. Releases the slice when it was written or can't be written. */
-final class LogSliceRegion extends AbstractReferenceCounted implements FileRegion {
+public final class LogSliceRegion extends AbstractReferenceCounted implements FileRegion {
 
     private final LogSlice slice;
     private long transferred;
 
-    LogSliceRegion(LogSlice slice) {
+    public LogSliceRegion(LogSlice slice) {
         this.slice = slice;
     }
 
@@ -49,7 +49,7 @@ final class LogSliceRegion extends AbstractReferenceCounted implements FileRegio
     }
 
     /** Copies the next bytes, for a connection that must encrypt them. Returns whether all are copied. */
-    boolean copyTo(ByteBuffer target) throws IOException {
+    public boolean copyTo(ByteBuffer target) throws IOException {
         transferred += Math.max(0, slice.read(target, (int) transferred));
         if (transferred < count() && target.hasRemaining()) {
             throw new EOFException("A segment file ends within the records of a response");

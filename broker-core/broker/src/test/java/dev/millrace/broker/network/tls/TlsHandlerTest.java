@@ -1,7 +1,10 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.network.ReceiveBuffers;
+import dev.millrace.broker.network.memory.FrameReader;
+import dev.millrace.broker.network.memory.RequestMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

@@ -1,22 +1,22 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 /**
  * Tracks one connection's requests in flight and unsent responses, and decides whether it may take another request.
  * Connection's loop only.
  */
-final class ConnectionBackpressure {
+public final class ConnectionBackpressure {
 
     /** Maximum number of requests of one connection that are unanswered or whose response is unsent. */
-    static final int REQUESTS_MAX = 64;
+    public static final int REQUESTS_MAX = 64;
 
     /** A connection whose requests and responses hold this many bytes takes no further request. */
-    static final int BYTES_MAX = 16 << 20;
+    public static final int BYTES_MAX = 16 << 20;
 
     /**
      * A connection with this many unsent response bytes takes no further request. A client that never reads therefore
      * costs this much plus one response.
      */
-    static final int RESPONSE_BYTES_MAX = 1 << 20;
+    public static final int RESPONSE_BYTES_MAX = 1 << 20;
 
     /** No connection may hold more than one part in this many of the request memory. */
     private static final int CONNECTIONS_PER_MEMORY = 8;
@@ -29,14 +29,14 @@ final class ConnectionBackpressure {
     private long responseBytes;
 
     /** @param evict closes the connection; any thread */
-    ConnectionBackpressure(RequestMemory requestMemory, UnsentResponseMemory unsentResponses, Runnable evict) {
+    public ConnectionBackpressure(RequestMemory requestMemory, UnsentResponseMemory unsentResponses, Runnable evict) {
         this.evict = evict;
         this.unsentResponses = unsentResponses;
         this.bytesMax = Math.min(BYTES_MAX, requestMemory.bytesMax() / CONNECTIONS_PER_MEMORY);
     }
 
     /** Returns whether the connection must not take another request. */
-    boolean isFull() {
+    public boolean isFull() {
         return requests >= REQUESTS_MAX
                 || requestBytes + responseBytes >= bytesMax
                 || responseBytes >= RESPONSE_BYTES_MAX
@@ -44,40 +44,40 @@ final class ConnectionBackpressure {
     }
 
     /** Returns the number of requests that are unanswered or whose response is unsent. */
-    int requests() {
+    public int requests() {
         return requests;
     }
 
-    long requestBytes() {
+    public long requestBytes() {
         return requestBytes;
     }
 
     /** Returns how many bytes of log data may be copied into the next response. */
-    int copiedBytesMax() {
+    public int copiedBytesMax() {
         return responseBytes == 0 ? unsentResponses.copiedBytesMax() : 0;
     }
 
-    void onRequest(long bytes) {
+    public void onRequest(long bytes) {
         requests++;
         requestBytes += bytes;
     }
 
     /** The request's memory is released; its response is still to be sent. */
-    void onReleased(long bytes) {
+    public void onReleased(long bytes) {
         requestBytes -= bytes;
     }
 
-    void onResponse(long bytes) {
+    public void onResponse(long bytes) {
         changeUnsent(bytes);
     }
 
-    void onSent(long bytes) {
+    public void onSent(long bytes) {
         requests--;
         changeUnsent(-bytes);
     }
 
     /** Releases the memory of responses that will never be sent. */
-    void onClosed() {
+    public void onClosed() {
         changeUnsent(-responseBytes);
     }
 

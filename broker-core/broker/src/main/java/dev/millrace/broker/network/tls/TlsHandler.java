@@ -1,5 +1,6 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.tls;
 
+import dev.millrace.broker.network.memory.AllocationFailedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -28,10 +29,10 @@ import org.slf4j.LoggerFactory;
  * handler reads only on request and reports each byte that it holds, so the memory limits are those of plain connections.
  * Connection's loop only.
  */
-final class TlsHandler extends ChannelDuplexHandler {
+public final class TlsHandler extends ChannelDuplexHandler {
 
     /** The handler's name in a pipeline. */
-    static final String NAME = "tls";
+    public static final String NAME = "tls";
 
     static final int HANDSHAKE_SECONDS_MAX = 30;
 
@@ -44,7 +45,7 @@ final class TlsHandler extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TlsHandler.class);
 
     /** Adapts the handler to a listener's connection, or to a connection to another node. Connection's loop only. */
-    interface Owner {
+    public interface Owner {
         boolean isClient();
 
         /** Returns the engine. A server is asked when the first bytes arrive. */
@@ -96,7 +97,7 @@ final class TlsHandler extends ChannelDuplexHandler {
     private int handshakeBytes;
 
     /** @param handshakes runs key exchanges and signatures, which take milliseconds */
-    TlsHandler(Owner owner, Executor handshakes) {
+    public TlsHandler(Owner owner, Executor handshakes) {
         this.owner = owner;
         this.handshakes = handshakes;
     }

@@ -1,5 +1,7 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.tls;
 
+import dev.millrace.broker.network.memory.AllocationFailedException;
+import dev.millrace.broker.network.memory.LogSliceRegion;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;

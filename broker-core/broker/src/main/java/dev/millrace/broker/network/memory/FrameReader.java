@@ -1,4 +1,4 @@
-package dev.millrace.broker.network;
+package dev.millrace.broker.network.memory;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * piece is a slice of the receive buffer. Otherwise its first part is copied to a buffer of its own, and the rest is
  * read directly into that buffer. Connection's loop only.
  */
-final class FrameReader {
+public final class FrameReader {
 
     /**
      * The buffer of a partial frame grows to at most this multiple of the received bytes, or to the size of the
@@ -28,7 +28,7 @@ final class FrameReader {
     /** The first two bytes that a TLS client sends. */
     private static final int TLS_HANDSHAKE = 0x1603;
 
-    static final String REQUEST_LIMIT = "socket.request.max.bytes or the memory for requests";
+    public static final String REQUEST_LIMIT = "socket.request.max.bytes or the memory for requests";
 
     private final ByteBufAllocator allocator;
     private final ArrayDeque<ByteBuf> received = new ArrayDeque<>(2);
@@ -46,24 +46,24 @@ final class FrameReader {
     /** The part of {@link #partial} that the next read from the socket fills. */
     private @Nullable ByteBuf readBuffer;
 
-    FrameReader(int frameBytesMax, ByteBufAllocator allocator) {
+    public FrameReader(int frameBytesMax, ByteBufAllocator allocator) {
         this.frameBytesMax = frameBytesMax;
         this.allocator = allocator;
     }
 
     /** Changes the maximum size of the following frames. */
-    void limit(int bytesMax, String setting) {
+    public void limit(int bytesMax, String setting) {
         frameBytesMax = bytesMax;
         limitName = setting;
     }
 
     /** Sets the free request memory, which bounds how far a partial frame's buffer may grow ahead of its data. */
-    void setMemoryFree(long bytes) {
+    public void setMemoryFree(long bytes) {
         memoryFree = bytes;
     }
 
     /** Sets the size of an incomplete TLS record, which counts as a part of the next frame. */
-    void setBytesEncrypted(int bytes) {
+    public void setBytesEncrypted(int bytes) {
         bytesEncrypted = bytes;
     }
 
@@ -73,8 +73,7 @@ final class FrameReader {
      *
      * @param mayGrow whether the buffer may grow
      */
-    @Nullable
-    ByteBuf nextReadBuffer(boolean mayGrow) {
+    public @Nullable ByteBuf nextReadBuffer(boolean mayGrow) {
         readBuffer = null;
         if (partial == null || !received.isEmpty()) {
             return null;
@@ -91,7 +90,7 @@ final class FrameReader {
 
     /** Takes ownership of received bytes. */
     @SuppressWarnings("ReferenceEquality") // equal content is not enough: it must be the same buffer
-    void add(ByteBuf bytes) {
+    public void add(ByteBuf bytes) {
         if (bytes == readBuffer && partial != null) {
             partial.writerIndex(partial.writerIndex() + bytes.readableBytes());
             bytes.release();
@@ -110,8 +109,7 @@ final class FrameReader {
      *
      * @throws InvalidRequestException when the frame size is negative or exceeds the limit
      */
-    @Nullable
-    ByteBuf next() {
+    public @Nullable ByteBuf next() {
         ByteBuf frame = partial == null ? null : ifComplete(partial);
         while (frame == null && !received.isEmpty()) {
             ByteBuf from = received.element();
@@ -129,12 +127,12 @@ final class FrameReader {
     }
 
     /** Returns whether part of a frame has been received. */
-    boolean hasPartialFrame() {
+    public boolean hasPartialFrame() {
         return sizeBytesRead > 0 || !received.isEmpty() || bytesEncrypted > 0;
     }
 
     /** Returns the memory held by bytes that are not yet part of a complete frame. */
-    long bytesHeld() {
+    public long bytesHeld() {
         return bytesEncrypted + bytesReceived + (partial == null ? 0 : partial.capacity());
     }
 
@@ -189,7 +187,7 @@ final class FrameReader {
     }
 
     /** Releases all bytes that are not part of a complete frame. */
-    void close() {
+    public void close() {
         received.forEach(ByteBuf::release);
         received.clear();
         bytesReceived = 0;
