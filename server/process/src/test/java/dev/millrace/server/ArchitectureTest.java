@@ -46,6 +46,20 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer();
 
     @ArchTest
+    static final ArchRule packages_of_http_use_those_below_them_only = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("console")
+            .definedBy("dev.millrace.server.http.console")
+            .layer("guard")
+            .definedBy("dev.millrace.server.http.guard")
+            .layer("http")
+            .definedBy("dev.millrace.server.http")
+            .whereLayer("console")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("guard")
+            .mayOnlyBeAccessedByLayers("console");
+
+    @ArchTest
     static final ArchRule only_the_assembly_knows_how_the_process_is_wired = noClasses()
             .that()
             .resideOutsideOfPackage("dev.millrace.server.assembly")
@@ -65,7 +79,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_http_knows_the_server_behind_it = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.millrace.server.http")
+            .resideOutsideOfPackage("dev.millrace.server.http..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.undertow..", "org.jboss.resteasy..");

@@ -7,15 +7,15 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /** Writes refused HTTP requests to the audit log. Any thread. */
-final class Audit {
+public final class Audit {
 
     private Audit() {}
 
-    static void login(HttpServerExchange exchange, @Nullable String user, String reason) {
+    public static void login(HttpServerExchange exchange, @Nullable String user, String reason) {
         write(AuditLog.Kind.LOGIN, exchange, user, reason);
     }
 
-    static void route(HttpServerExchange exchange, @Nullable KafkaPrincipal user, String reason) {
+    public static void route(HttpServerExchange exchange, @Nullable KafkaPrincipal user, String reason) {
         write(AuditLog.Kind.HTTP, exchange, user == null ? null : user.toString(), reason);
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jboss.resteasy.core.ResteasyContext;
 
 /**
- * Gives a JAX-RS method its caller. It also checks the role of the method that RESTEasy has really chosen: {@link LoginGate}
+ * Gives a JAX-RS method its caller. It also checks the role of the method that RESTEasy has really chosen: {@link dev.millrace.server.http.guard.LoginGate}
  * has only seen the path, and a REST extension may have changed that.
  */
 @Provider
@@ -30,7 +30,7 @@ public final class CallerFilter implements ContainerRequestFilter {
 
     CallerFilter() {}
 
-    static void attach(HttpServerExchange exchange, Optional<Caller> caller) {
+    public static void attach(HttpServerExchange exchange, Optional<Caller> caller) {
         exchange.putAttachment(CALLER, caller);
     }
 

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * Creates the request handlers with the first request. A server without HTTP clients then starts faster and uses less
  * memory.
  */
-final class DeployOnFirstRequest implements HttpHandler {
+public final class DeployOnFirstRequest implements HttpHandler {
 
     private final Supplier<HttpHandler> deployment;
     private volatile @Nullable HttpHandler deployed;
 
-    DeployOnFirstRequest(Supplier<HttpHandler> deployment) {
+    public DeployOnFirstRequest(Supplier<HttpHandler> deployment) {
         this.deployment = deployment;
     }
 

@@ -9,9 +9,9 @@ import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 
 /** Refuses requests that a foreign web page makes a browser send. */
-final class HostCheck implements HttpHandler {
+public final class HostCheck implements HttpHandler {
 
-    static final String FETCH_SITE = "Sec-Fetch-Site";
+    public static final String FETCH_SITE = "Sec-Fetch-Site";
 
     private final AllowedHosts allowed;
     private final HttpHandler next;

@@ -136,7 +136,7 @@ public final class Https implements AutoCloseable {
      *
      * @throws Denial when no rule maps its subject
      */
-    Optional<KafkaPrincipal> principal(SSLSession session, InetAddress client) {
+    public Optional<KafkaPrincipal> principal(SSLSession session, InetAddress client) {
         try {
             // Kafka calls each connection's builder on one thread.
             synchronized (principals) {

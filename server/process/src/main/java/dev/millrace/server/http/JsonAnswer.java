@@ -8,13 +8,13 @@ import io.undertow.util.Headers;
 import java.nio.ByteBuffer;
 
 /** Sends a value as JSON, for routes without JAX-RS. Any thread. */
-final class JsonAnswer {
+public final class JsonAnswer {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private JsonAnswer() {}
 
-    static void send(HttpServerExchange exchange, Object value) throws JsonProcessingException {
+    public static void send(HttpServerExchange exchange, Object value) throws JsonProcessingException {
         send(exchange, value, IoCallback.END_EXCHANGE);
     }
 

@@ -7,12 +7,13 @@ import io.undertow.util.SameThreadExecutor;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets a request wait without a thread. */
-final class Later {
+public final class Later {
 
     private Later() {}
 
     /** Calls the handler when the future is done: at once, or else on the request's I/O thread. */
-    static void when(CompletableFuture<?> future, HttpServerExchange exchange, HttpHandler next) throws Exception {
+    public static void when(CompletableFuture<?> future, HttpServerExchange exchange, HttpHandler next)
+            throws Exception {
         if (future.isDone()) {
             next.handleRequest(exchange);
             return;

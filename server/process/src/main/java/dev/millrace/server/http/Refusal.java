@@ -9,7 +9,7 @@ import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HttpString;
 
 /** Answers requests that don't reach the JAX-RS resources, with the same form of body as the resources' errors. */
-final class Refusal {
+public final class Refusal {
 
     static final int MISDIRECTED_REQUEST = 421;
 
@@ -21,7 +21,7 @@ final class Refusal {
         return exchange -> send(exchange, status, message);
     }
 
-    static void send(HttpServerExchange exchange, int status, String message) throws JsonProcessingException {
+    public static void send(HttpServerExchange exchange, int status, String message) throws JsonProcessingException {
         send(exchange, status, message, IoCallback.END_EXCHANGE);
     }
 

@@ -28,7 +28,7 @@ public final class RestRoutes implements AutoCloseable {
         this("millrace");
     }
 
-    RestRoutes(String name) {
+    public RestRoutes(String name) {
         deployment = new DeployOnFirstRequest(() -> Resteasy.deploy(name, created()));
         current = deployment;
     }
@@ -41,12 +41,12 @@ public final class RestRoutes implements AutoCloseable {
     }
 
     /** Returns the rules of the resources that requests will reach. Waits for {@link #serve}. */
-    List<Rule> rules() {
+    public List<Rule> rules() {
         return ResourceRules.of(created());
     }
 
     /** Deploys the resources ahead of the first request, and waits for it. */
-    void deploy() {
+    public void deploy() {
         deployment.deploy();
     }
 
@@ -78,7 +78,7 @@ public final class RestRoutes implements AutoCloseable {
                         || exchange.getRequestMethod().equals(Methods.HEAD));
     }
 
-    HttpHandler handler() {
+    public HttpHandler handler() {
         return exchange -> current.handleRequest(exchange);
     }
 

@@ -19,7 +19,7 @@ public final class Route {
     private final Supplier<List<Rule>> rules;
 
     /** Creates a route that only an administrator may call, where there are logins. */
-    Route(Predicate<HttpServerExchange> requests, int threads, HttpHandler handler) {
+    public Route(Predicate<HttpServerExchange> requests, int threads, HttpHandler handler) {
         this(requests, threads, handler, false, List::of);
     }
 
@@ -41,7 +41,7 @@ public final class Route {
      *
      * @param operations called after the first login; may block
      */
-    Route ruledBy(Supplier<List<Rule>> operations) {
+    public Route ruledBy(Supplier<List<Rule>> operations) {
         return new Route(requests, threads, handler, false, operations);
     }
 
@@ -50,7 +50,7 @@ public final class Route {
      *
      * @param operations for the list of routes, such as {@code GET /health}
      */
-    Route open(String... operations) {
+    public Route open(String... operations) {
         return new Route(
                 requests,
                 threads,
@@ -63,7 +63,7 @@ public final class Route {
     }
 
     /** Returns a route that processes {@code runningMax} requests at a time, and refuses those beyond its queue. */
-    static Route limited(Predicate<String> paths, int runningMax, int waitingMax, HttpHandler handler) {
+    public static Route limited(Predicate<String> paths, int runningMax, int waitingMax, HttpHandler handler) {
         return new Route(path(paths), runningMax, new RequestQueue(runningMax, waitingMax, handler));
     }
 
@@ -89,7 +89,7 @@ public final class Route {
                                 + ", or add connect to " + ServerConfig.PROCESS_ROLES));
     }
 
-    static Predicate<HttpServerExchange> path(Predicate<String> paths) {
+    public static Predicate<HttpServerExchange> path(Predicate<String> paths) {
         return exchange -> paths.test(exchange.getRequestPath());
     }
 
@@ -97,11 +97,11 @@ public final class Route {
         return requests.test(exchange);
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return open;
     }
 
-    List<Rule> rules() {
+    public List<Rule> rules() {
         return rules.get();
     }
 

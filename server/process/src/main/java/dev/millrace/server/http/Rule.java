@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param template the segments of its path; one in braces stands for any
  * @param role null for an operation that needs no login
  */
-record Rule(String method, List<String> template, @Nullable HttpRole role, Kind kind) {
+public record Rule(
+        String method, List<String> template, @Nullable HttpRole role, Kind kind) {
 
     private static final String SUBJECT = "{subject}";
 

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides whether a caller may send a request. Where a path could mean several operations, it must be allowed each. Pure. */
-record Rules(List<Rule> all) {
+public record Rules(List<Rule> all) {
 
     /**
      * Returns what the caller lacks, in words; empty when the request is allowed.
      *
      * @param path as it was sent
      */
-    Optional<String> lacks(Caller caller, String method, String path) {
+    public Optional<String> lacks(Caller caller, String method, String path) {
         if (caller.has(HttpRole.ADMINISTER)) {
             return Optional.empty();
         }

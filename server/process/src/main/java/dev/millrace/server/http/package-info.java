@@ -1,2 +1,2 @@
-/** Serves HTTP with Undertow: the REST API through RESTEasy, the schema registry, and the console. */
+/** Serves HTTP with Undertow: listeners and their limits, the REST API through RESTEasy, and the schema registry. */
 package dev.millrace.server.http;

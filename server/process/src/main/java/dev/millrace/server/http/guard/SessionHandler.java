@@ -1,8 +1,10 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.guard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.millrace.server.http.JsonAnswer;
+import dev.millrace.server.http.Refusal;
 import dev.millrace.server.login.Credential;
 import dev.millrace.server.login.Login;
 import dev.millrace.server.login.Logins;

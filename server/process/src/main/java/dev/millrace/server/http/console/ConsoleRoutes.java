@@ -1,6 +1,11 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.console;
 
 import dev.millrace.server.config.ConsoleAccess;
+import dev.millrace.server.http.DeployOnFirstRequest;
+import dev.millrace.server.http.JsonAnswer;
+import dev.millrace.server.http.RestRoutes;
+import dev.millrace.server.http.Route;
+import dev.millrace.server.http.guard.LoginGate;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;

@@ -1,7 +1,11 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.server.http.Audit;
+import dev.millrace.server.http.Https;
+import dev.millrace.server.http.Later;
+import dev.millrace.server.http.Refusal;
 import dev.millrace.server.login.Credential;
 import dev.millrace.server.login.Denial;
 import dev.millrace.server.login.Login;

@@ -1,8 +1,9 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.millrace.console.web.WebFile;
 import dev.millrace.console.web.WebFiles;
+import dev.millrace.server.http.Refusal;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.ETag;

@@ -1,7 +1,9 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.console;
 
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.http.HostCheck;
+import dev.millrace.server.http.Refusal;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HeaderMap;

@@ -1,4 +1,4 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +11,10 @@ import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.LoginSettings;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.http.HttpServer;
+import dev.millrace.server.http.Protection;
+import dev.millrace.server.http.RestRoutes;
+import dev.millrace.server.http.RouteList;
 import dev.millrace.server.login.Account;
 import dev.millrace.server.login.Credential;
 import dev.millrace.server.login.LoginThreads;

@@ -1,4 +1,4 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.console;
 
 import dev.millrace.console.web.WebFile;
 import dev.millrace.manual.Manual;

@@ -1,4 +1,4 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.guard;
 
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.Cookie;

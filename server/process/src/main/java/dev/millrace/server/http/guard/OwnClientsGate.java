@@ -1,8 +1,12 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.server.http.Audit;
+import dev.millrace.server.http.Gate;
+import dev.millrace.server.http.Refusal;
+import dev.millrace.server.http.Route;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;

@@ -1,6 +1,15 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.guard;
 
 import dev.millrace.connect.access.Caller;
+import dev.millrace.server.http.Audit;
+import dev.millrace.server.http.CallerFilter;
+import dev.millrace.server.http.Gate;
+import dev.millrace.server.http.HostCheck;
+import dev.millrace.server.http.Https;
+import dev.millrace.server.http.Later;
+import dev.millrace.server.http.Refusal;
+import dev.millrace.server.http.Route;
+import dev.millrace.server.http.Rules;
 import dev.millrace.server.login.Login;
 import dev.millrace.server.login.Logins;
 import io.undertow.server.HttpHandler;
@@ -34,7 +43,7 @@ public final class LoginGate implements Gate {
         this.authentication = new Authentication(logins, https);
     }
 
-    HttpHandler sessionHandler() {
+    public HttpHandler sessionHandler() {
         return new SessionHandler(logins, authentication);
     }
 

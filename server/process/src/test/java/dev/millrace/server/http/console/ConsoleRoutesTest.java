@@ -1,4 +1,4 @@
-package dev.millrace.server.http;
+package dev.millrace.server.http.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,10 @@ import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.http.HttpServer;
+import dev.millrace.server.http.Protection;
+import dev.millrace.server.http.RestRoutes;
+import dev.millrace.server.http.Route;
 import dev.millrace.testing.Patience;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
