@@ -7,12 +7,12 @@ import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.window.WindowQueries;
 import dev.millrace.streams.plan.InputPlan;
-import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.plan.time.InputRule;
 import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.process.progress.QueryClock;
 import dev.millrace.streams.process.progress.TaskWatermarks;
@@ -91,7 +91,7 @@ public final class OperatorChain implements TaskGraph {
         context.mayBeReplay = false;
     }
 
-    HeldChanges changes() {
+    public HeldChanges changes() {
         return context.changes;
     }
 
@@ -268,7 +268,7 @@ public final class OperatorChain implements TaskGraph {
     }
 
     /** Deletes expired state. With at-least-once, that has to wait until the clocks are committed. */
-    void expire() {
+    public void expire() {
         if (!watermarks.isBehind()) {
             operators.values().forEach(Operator::expire);
         }

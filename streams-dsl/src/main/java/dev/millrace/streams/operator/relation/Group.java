@@ -2,9 +2,11 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.plan.AggregateCall;
-import dev.millrace.streams.plan.AggregateCall.Kind;
-import dev.millrace.streams.plan.Rows;
+import dev.millrace.streams.operator.relation.store.HeapSizes;
+import dev.millrace.streams.operator.relation.store.StoreEntry;
+import dev.millrace.streams.plan.relation.AggregateCall;
+import dev.millrace.streams.plan.relation.AggregateCall.Kind;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.util.Arrays;
@@ -108,17 +110,17 @@ final class Group extends StoreEntry {
     }
 
     @Override
-    int objectBytes() {
+    public int objectBytes() {
         return CALL_BYTES * counts.length;
     }
 
     @Override
-    boolean recurs() {
+    public boolean recurs() {
         return true;
     }
 
     @Override
-    byte @Nullable [] toBytes() {
+    public byte @Nullable [] toBytes() {
         return columns == null ? null : StoredRows.toBytes(toRow());
     }
 
