@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.connect.connector.Connector;
 
 /** A job whose tasks are its instances. All have the same config, and divide the input through a consumer group. */
@@ -42,6 +43,11 @@ public abstract class AbstractJobConnector extends Connector {
 
     /** Returns a config with which the job agrees to leave these of its topics behind. */
     public abstract Map<String, String> discarding(Map<String, String> config, List<String> topics);
+
+    /** Returns whether a commit's metadata tells that the job has yet to send results of the records before it. */
+    public boolean holdsResults(OffsetAndMetadata commit) {
+        return false;
+    }
 
     /** Returns the reason for which a job's offsets can't be changed. */
     public static String offsetsRefusal(String name) {

@@ -1,8 +1,9 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.arrival.Arrival;
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.job.AbstractJobConnector;
-import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
@@ -20,20 +21,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds out when the sources and jobs before a sink have filled its topics, on any worker. A topic with positions needs its first one. A
- * source of plain records has to catch up, and then each job has to commit the input that it has by then. So traffic need not rest. Task's thread only.
+ * source of plain records has to catch up, and then each job has to process the input that it has by then ({@link Arrival}).
+ * Task's thread only.
  */
 final class WriterWatch implements ReplacedTopics.Writers {
     private static final Logger LOG = LoggerFactory.getLogger(WriterWatch.class);
@@ -49,28 +48,26 @@ final class WriterWatch implements ReplacedTopics.Writers {
         }
     }
 
-    /** The ends that a job has to pass next, and the number of those that it has passed. */
-    private record Lap(Map<TopicPartition, Long> ends, int number) {}
-
     private final PlannedWriters planned;
     private final StartOrder order;
     private final ConfiguredPlugins plugins;
     private final Positions positions;
-    private final PartitionReader reader;
+    private final Backlog.Probe probe;
     private final ClusterAdmin cluster;
     private final Map<String, List<String>> claims;
-    private final Map<String, Lap> laps = new HashMap<>();
+
+    /** By application id. */
+    private final Map<String, Arrival> arrivals = new HashMap<>();
 
     /** The jobs of the present look. They may read each other in a loop. */
     private final Map<String, State> jobs = new HashMap<>();
 
-    WriterWatch(
-            String sink, PlannedWriters planned, StartOrder order, ConfiguredPlugins plugins, PartitionReader reader) {
+    WriterWatch(String sink, PlannedWriters planned, StartOrder order, ConfiguredPlugins plugins, Backlog.Probe probe) {
         this.planned = planned;
         this.order = order;
         this.plugins = plugins;
         this.positions = Objects.requireNonNull(planned.storage().positionsOf(sink, planned.admin()));
-        this.reader = reader;
+        this.probe = probe;
         this.cluster = new ClusterAdmin(planned.admin());
         this.claims = planned.claims(sink);
     }
@@ -164,12 +161,8 @@ final class WriterWatch implements ReplacedTopics.Writers {
         }
         boolean isBehind = source.target() == TargetState.STOPPED
                 ? isReplaced || cluster.withRecords(topic::equals).isEmpty()
-                : isBehind(source);
+                : order.isBehind(source.name());
         return isBehind ? State.WORKING : State.DONE;
-    }
-
-    private boolean isBehind(ConnectorPlan writer) {
-        return !order.behind(List.of(writer.name())).isEmpty();
     }
 
     private State stateOfJob(ConnectorPlan job, String output) {
@@ -181,12 +174,7 @@ final class WriterWatch implements ReplacedTopics.Writers {
 
     private State follow(ConnectorPlan job, String output) {
         String id = Objects.requireNonNull(job.config().get(AbstractJobConnector.APPLICATION_ID));
-        List<TopicPartition> partitions = cluster.group(id, GroupIdNotFoundException.class).stream()
-                .filter(group -> group.groupState() == GroupState.STABLE)
-                .flatMap(group -> group.members().stream())
-                .flatMap(member -> member.assignment().topicPartitions().stream())
-                .toList();
-        Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        Set<String> topics = cluster.assignment(id).topics();
         List<String> inputs =
                 topics.stream().filter(topic -> !isInternal(topic, id)).toList();
         State before = State.of(inputs.stream().map(input -> stateOf(input, false)));
@@ -195,9 +183,11 @@ final class WriterWatch implements ReplacedTopics.Writers {
         }
         boolean isAwaited = topics.isEmpty()
                 || (positions.awaitsClaimOf(job.name()) && !inputs.stream().allMatch(this::isPlain))
-                || (job.config().containsKey(AbstractJobConnector.INPUT_FROM) && isPlain(output) && isBehind(job));
+                || (job.config().containsKey(AbstractJobConnector.INPUT_FROM)
+                        && isPlain(output)
+                        && order.isBehind(job.name()));
         boolean hasOnlySteps = !isPlain(output) && inputs.stream().noneMatch(this::isPlain);
-        return !isAwaited && (hasOnlySteps || hasPassed(id, partitions, topics.size())) ? State.DONE : State.WORKING;
+        return !isAwaited && (hasOnlySteps || hasProcessed(job, id, topics)) ? State.DONE : State.WORKING;
     }
 
     private boolean isInternal(String topic, String applicationId) {
@@ -205,25 +195,11 @@ final class WriterWatch implements ReplacedTopics.Writers {
                 && claims.values().stream().noneMatch(own -> ClaimRules.covers(own, topic));
     }
 
-    /** A record may pass each of a job's topics in turn, so the ends are taken once for each. */
-    private boolean hasPassed(String group, List<TopicPartition> partitions, int topics) {
-        Map<TopicPartition, Long> committed = new HashMap<>(cluster.starts(partitions));
-        cluster.committed(group).forEach((partition, offset) -> committed.merge(partition, offset, Math::max));
-        Lap lap = laps.getOrDefault(group, new Lap(Map.of(), -1));
-        while (lap.number < topics
-                && lap.ends.entrySet().stream()
-                        .allMatch(end -> hasNoRecords(
-                                end.getKey(), committed.getOrDefault(end.getKey(), end.getValue()), end.getValue()))) {
-            lap = new Lap(cluster.ends(partitions), lap.number + 1);
-        }
-        laps.put(group, lap);
-        return lap.number >= topics;
-    }
-
-    /** A job need not commit the transaction markers after its last record. */
-    private boolean hasNoRecords(TopicPartition partition, long offset, long end) {
-        var isFound = new AtomicBoolean();
-        return offset >= end
-                || (reader.read(partition, offset, end, record -> isFound.set(true)) >= end && !isFound.get());
+    private boolean hasProcessed(ConnectorPlan job, String id, Set<String> topics) {
+        Predicate<String> isOwn = topic -> isInternal(topic, id)
+                || writersOf(topic).stream().map(ConnectorPlan::name).anyMatch(job.name()::equals);
+        var connector = plugins.connector(job.config()).newInstance(AbstractJobConnector.class);
+        return arrivals.computeIfAbsent(id, _ -> new Arrival(isOwn, probe))
+                .isComplete(cluster.backlog(id, topics, connector::holdsResults));
     }
 }

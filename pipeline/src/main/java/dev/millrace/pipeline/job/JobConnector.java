@@ -8,6 +8,7 @@ import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSource;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.runtime.LastTopology;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InterruptException;
 
@@ -48,6 +50,11 @@ public final class JobConnector extends AbstractJobConnector implements TableSou
     @Override
     public Map<String, String> discarding(Map<String, String> config, List<String> topics) {
         return StateSetting.discarding(config, topics);
+    }
+
+    @Override
+    public boolean holdsResults(OffsetAndMetadata commit) {
+        return OffsetMetadata.holdsResults(commit);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.worker.storage.StorageLog;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * transaction. A read from a deleted offset begins at the first record that is left. The consumer has no group, and is created at the first
  * need. One thread.
  */
-public final class BoundedReader implements PartitionReader, AutoCloseable {
+public final class BoundedReader implements PartitionReader, Backlog.Probe, AutoCloseable {
     /** A read fails after so many polls in a row without progress. */
     static final int EMPTY_POLLS_MAX = 300;
 
@@ -144,23 +145,37 @@ public final class BoundedReader implements PartitionReader, AutoCloseable {
             Predicate<ConsumerRecord<byte[], byte[]>> wantsMore) {
         seek(partitions, from);
         Map<TopicPartition, Long> ends = consumer().endOffsets(partitions);
+        readUpTo(ends, wantsMore);
+        return ends;
+    }
+
+    @Override
+    public boolean isEmptyBetween(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        seek(starts.keySet(), starts);
+        boolean hasOpenTransaction = consumer().endOffsets(ends.keySet()).entrySet().stream()
+                .anyMatch(stable -> stable.getValue() < ends.getOrDefault(stable.getKey(), 0L));
+        return !hasOpenTransaction && readUpTo(ends, _ -> false);
+    }
+
+    /** Returns false if {@code wantsMore} has ended the read. */
+    private boolean readUpTo(Map<TopicPartition, Long> ends, Predicate<ConsumerRecord<byte[], byte[]>> wantsMore) {
         int emptyPolls = 0;
         while (!hasReached(ends)) {
             ConsumerRecords<byte[], byte[]> records = consumer().poll(POLL);
             emptyPolls = records.nextOffsets().isEmpty() ? emptyPolls + 1 : 0;
             if (emptyPolls > EMPTY_POLLS_MAX) {
-                throw new TimeoutException("No records arrive from " + partitions + ": check the brokers");
+                throw new TimeoutException("No records arrive from " + ends.keySet() + ": check the brokers");
             }
             for (TopicPartition partition : records.partitions()) {
                 long end = ends.getOrDefault(partition, 0L);
                 for (ConsumerRecord<byte[], byte[]> record : records.records(partition)) {
                     if (record.offset() < end && !wantsMore.test(record)) {
-                        return ends;
+                        return false;
                     }
                 }
             }
         }
-        return ends;
+        return true;
     }
 
     /** Polls once, so the caller decides how long it waits for the brokers. */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.storage;
 
+import dev.millrace.connect.arrival.Backlog;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,10 +24,12 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -78,7 +81,12 @@ public record ClusterAdmin(Admin client, Duration timeout) {
         return get(client.listTopics().names(), "list topics");
     }
 
-    /** Returns the ids of the same topics as text, by name. */
+    /** Returns the same topics, and the brokers' own. */
+    public Set<String> topicsWithInternal() {
+        return get(client.listTopics(new ListTopicsOptions().listInternal(true)).names(), "list topics");
+    }
+
+    /** Returns the ids of the {@link #topics} as text, by name. */
     public Map<String, String> topicIds() {
         return get(client.listTopics().listings(), "list topics").stream()
                 .collect(Collectors.toMap(TopicListing::name, topic -> String.valueOf(topic.topicId())));
@@ -232,6 +240,28 @@ public record ClusterAdmin(Admin client, Duration timeout) {
     public Optional<ConsumerGroupDescription> group(String id, Class<?>... expected) {
         return find(client.describeConsumerGroups(Set.of(id)).all(), "describe group " + id, expected)
                 .map(groups -> groups.get(id));
+    }
+
+    /** The size of a consumer group, and the topics that its members read. It has no topics during a rebalance, which may hide some. */
+    public record Assignment(int members, Set<String> topics) {}
+
+    public Assignment assignment(String id) {
+        return group(id, GroupIdNotFoundException.class)
+                .map(group -> new Assignment(
+                        group.members().size(),
+                        group.members().stream()
+                                .filter(_ -> group.groupState() == GroupState.STABLE)
+                                .flatMap(member -> member.assignment().topicPartitions().stream())
+                                .map(TopicPartition::topic)
+                                .collect(Collectors.toSet())))
+                .orElse(new Assignment(0, Set.of()));
+    }
+
+    /** Returns the backlog of a group in existing topics. */
+    public Backlog backlog(String group, Collection<String> topics, Predicate<OffsetAndMetadata> holdsResults) {
+        Map<TopicPartition, OffsetAndMetadata> commits = commits(group);
+        List<TopicPartition> partitions = partitions(topics);
+        return Backlog.of(commits, starts(partitions), ends(partitions), holdsResults);
     }
 
     /** Returns the committed offsets of a group; none if it does not exist. */

@@ -50,6 +50,28 @@ class BoundedReaderTest {
         assertThatThrownBy(() -> follow(8)).isInstanceOf(TimeoutException.class).hasMessageContaining("rows-0");
     }
 
+    /** Probes the offsets from 3 on, in a partition with one record at 5. */
+    private boolean isEmptyBefore(long end, long stableEnd) {
+        consumer.updateEndOffsets(Map.of(ROWS, stableEnd));
+        consumer.schedulePollTask(() -> consumer.addRecord(new ConsumerRecord<>("rows", 0, 5, null, null)));
+        return reader.isEmptyBetween(Map.of(ROWS, 3L), Map.of(ROWS, end));
+    }
+
+    @Test
+    void finds_a_range_empty_if_the_next_record_lies_beyond_it() {
+        assertThat(isEmptyBefore(5, 6)).isTrue();
+    }
+
+    @Test
+    void finds_a_record_in_a_range() {
+        assertThat(isEmptyBefore(6, 6)).isFalse();
+    }
+
+    @Test
+    void does_not_find_a_range_empty_that_has_an_open_transaction() {
+        assertThat(isEmptyBefore(5, 3)).isFalse();
+    }
+
     @Test
     void creates_no_consumer_without_a_read() {
         reader.close();

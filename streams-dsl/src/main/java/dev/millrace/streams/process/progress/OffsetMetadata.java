@@ -73,6 +73,11 @@ public final class OffsetMetadata {
         return numbers(committed).containsKey(AWAITS_POSITION);
     }
 
+    /** Returns whether the task has yet to send results of the records before this offset: at the end of its step, or as deferred work. */
+    public static boolean holdsResults(OffsetAndMetadata committed) {
+        return awaitsPosition(committed) || CatchUp.hasDeferredWork(committed);
+    }
+
     static Map<String, Long> numbers(@Nullable OffsetAndMetadata committed) {
         return read(committed).numbers();
     }
