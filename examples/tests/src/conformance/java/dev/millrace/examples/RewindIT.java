@@ -37,7 +37,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ThrowingRunnable;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -418,6 +421,66 @@ class RewindIT {
                 new OperationRequest(OperationRequest.Action.CLEAR, "stale", List.of(), false),
                 line -> false);
         assertThat(run(1, "verify stale")).contains("stale-sales is stopped until 'millrace recompute stale'");
+    }
+
+    @Test
+    void a_result_that_lacks_the_records_of_a_repartition_topic_is_not_verified() throws Exception {
+        Files.writeString(folder.resolve("midway.csv"), ROWS);
+        apply("midway", """
+                sources: {in: {path: NAME.csv, topic: NAME-in}}
+                jobs: {sales: {source: Sales.java, settings: {name: NAME}}}
+                sinks: {db: {url: "jdbc:sqlite:NAME.db", from: [NAME-totals]}}
+                """);
+        run(0, "recompute midway --yes");
+        run(0, "stop midway-sales");
+        server.connectWorker().worker().awaitTasksEnded("midway-sales");
+        run(0, "verify midway");
+
+        String repartition = admin.listTopics().names().get().stream()
+                .filter(topic -> topic.startsWith("midway-") && topic.endsWith("-repartition"))
+                .findFirst()
+                .orElseThrow();
+        var settings = Map.<String, Object>of("bootstrap.servers", server.bootstrapServers());
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(repartition, "a", "{}")).get();
+        }
+
+        assertThat(run(1, "verify midway")).contains("midway-sales is stopped, and has records yet to read");
+    }
+
+    @Test
+    void a_recomputation_does_not_wait_for_commits_in_a_global_table() throws IOException {
+        Files.writeString(folder.resolve("global.csv"), ROWS);
+        Files.writeString(folder.resolve("global-shops.csv"), "shop,town\na,Rome\n");
+        Files.writeString(folder.resolve("Towns.java"), """
+                import dev.millrace.streams.*;
+
+                public class Towns implements Job {
+                    record Shop(String shop, String town) {}
+                    record Sale(String shop, long item) {}
+
+                    public Topology build(JobContext context) {
+                        var builder = new StreamsBuilder();
+                        builder.stream("global-in", Sale.class)
+                                .join(builder.globalTable("global-shops", String.class, Shop.class), (key, sale) -> sale.shop(), (sale, shop) -> shop)
+                                .to("global-towns");
+                        return builder.build();
+                    }
+                }
+                """);
+        apply("global", """
+                sources:
+                  in: {path: NAME.csv, topic: NAME-in}
+                  shops: {path: NAME-shops.csv, topic: NAME-shops, key: shop}
+                jobs: {towns: {source: Towns.java}}
+                sinks: {db: {url: "jdbc:sqlite:NAME.db", from: [NAME-towns]}}
+                """);
+        eventually(() -> assertThat(rows(database("global"), "global_towns")).hasSize(2));
+
+        var recompute = new OperationRequest(OperationRequest.Action.RECOMPUTE, "global", List.of(), false);
+        attempt(new Recompute(), recompute, line -> false);
+
+        assertThat(rows(database("global"), "global_towns")).hasSize(2);
     }
 
     @Test

@@ -1,22 +1,25 @@
 package dev.millrace.pipeline.end;
 
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.streams.process.progress.OffsetMetadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether all jobs and sinks have processed all topics that they read, by the cluster's own list of topics. Called
- * only while the sources have no more records. The output of one part is the input of the next, and the parts are checked one
- * after the other. So two looks in a row must see the same ends and counts, and no remaining records; then nothing has moved
- * in between. The sinks flush once the jobs stand still.
+ * Decides whether a finite run has ended: no job or sink has a {@link Backlog}, all at the same moment. Called only while the sources have no
+ * more records. The parts are checked one after the other, and the output of one is the input of the next. So two looks in a row must see the
+ * same ends and counts, and no backlog; then nothing has moved in between. The sinks flush once the jobs stand still.
  */
 final class EndOfInput {
 
@@ -27,25 +30,32 @@ final class EndOfInput {
     static final long FLUSH_WAIT_MS_MAX = 500;
 
     private final List<Subscriber> subscribers;
-    private final Backlog backlog;
+    private final ClusterAdmin cluster;
+    private final Backlog.Probe probe;
     private final BiPredicate<Subscriber, Map<TopicPartition, Long>> flushAt;
 
     /** The sinks that had not flushed at the last look, with their ends. */
     private final Map<Subscriber, Map<TopicPartition, Long>> flushing = new HashMap<>();
 
     private long lookedAtMs;
-    private Backlog.@Nullable Listing listing;
+    private @Nullable Set<String> listing;
     private long listedAtMs;
-    private @Nullable Map<Subscriber, Backlog.Snapshot> lastJobs;
+    private @Nullable Map<Subscriber, Group> lastJobs;
     private @Nullable Look lastLook;
 
-    private record Look(Map<Subscriber, Backlog.Snapshot> groups, List<WorkerProgress.Counts> counts) {}
+    private record Group(int members, boolean isAssigned, Backlog backlog) {}
+
+    private record Look(Map<Subscriber, Group> groups, List<WorkerProgress.Counts> counts) {}
 
     /** @param flushAt has a sink of this process flush at these ends, and returns whether it has */
     EndOfInput(
-            List<Subscriber> subscribers, Backlog backlog, BiPredicate<Subscriber, Map<TopicPartition, Long>> flushAt) {
+            List<Subscriber> subscribers,
+            ClusterAdmin cluster,
+            Backlog.Probe probe,
+            BiPredicate<Subscriber, Map<TopicPartition, Long>> flushAt) {
         this.subscribers = subscribers;
-        this.backlog = backlog;
+        this.cluster = cluster;
+        this.probe = probe;
         this.flushAt = flushAt;
     }
 
@@ -59,7 +69,7 @@ final class EndOfInput {
         lookedAtMs = nowMs;
         try {
             return look(progress, nowMs);
-        } catch (RetriableException e) {
+        } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             notYet();
             return Optional.empty();
         }
@@ -71,11 +81,11 @@ final class EndOfInput {
         // A job whose topics are newer than the list would seem to stand still, and the sinks would flush too early.
         boolean hasJobs = subscribers.stream().anyMatch(Subscriber::isJob);
         if (listing == null || before != null || hasJobs || nowMs - listedAtMs >= LISTING_AGE_MS_MAX) {
-            listing = list();
+            listing = cluster.topicsWithInternal();
             listedAtMs = nowMs;
         }
-        Backlog.Listing topics = listing;
-        Map<Subscriber, Backlog.Snapshot> groups = new HashMap<>();
+        Set<String> topics = listing;
+        Map<Subscriber, Group> groups = new HashMap<>();
         if (!jobsStandStill(topics, groups) || !sinksAreThrough(topics, progress, groups)) {
             return Optional.empty();
         }
@@ -90,55 +100,61 @@ final class EndOfInput {
         List<Subscriber> counted = subscribers.stream()
                 .filter(part -> groups.containsKey(part) && runsHereAlone(part, groups.get(part), progress))
                 .toList();
-        return Optional.of(new End(topics.names(), counted));
+        return Optional.of(new End(topics, counted));
     }
 
-    private Backlog.Listing list() {
-        return backlog.list(topic -> subscribers.stream().anyMatch(part -> part.reads(topic)));
+    /** Includes the topics that the part's consumers have not found yet, and a job's repartition topics. */
+    private Group groupOf(Subscriber part, Set<String> topics) {
+        ClusterAdmin.Assignment assignment = cluster.assignment(part.group());
+        List<String> read = topics.stream()
+                .filter(topic -> part.reads(topic) || assignment.topics().contains(topic))
+                .toList();
+        Backlog backlog = cluster.backlog(part.group(), read, OffsetMetadata::holdsResults);
+        return new Group(assignment.members(), !assignment.topics().isEmpty(), backlog);
     }
 
-    private boolean jobsStandStill(Backlog.Listing topics, Map<Subscriber, Backlog.Snapshot> groups) {
-        Map<Subscriber, Backlog.Snapshot> before = lastJobs;
+    private boolean jobsStandStill(Set<String> topics, Map<Subscriber, Group> groups) {
+        Map<Subscriber, Group> before = lastJobs;
         lastJobs = null;
         for (Subscriber job : subscribers) {
-            if (job.isJob() && !job.isBlocked(topics.names())) {
-                Backlog.Snapshot snapshot = backlog.of(job, topics);
-                if (!isThrough(job, snapshot)) {
+            if (job.isJob() && !job.isBlocked(topics)) {
+                Group group = groupOf(job, topics);
+                if (!isThrough(job, group)) {
                     return false;
                 }
-                groups.put(job, snapshot);
+                groups.put(job, group);
             }
         }
         lastJobs = Map.copyOf(groups);
         return groups.isEmpty() || groups.equals(before);
     }
 
-    private boolean sinksAreThrough(
-            Backlog.Listing topics, Progress progress, Map<Subscriber, Backlog.Snapshot> groups) {
+    private boolean sinksAreThrough(Set<String> topics, Progress progress, Map<Subscriber, Group> groups) {
         boolean through = true;
         for (Subscriber sink : subscribers) {
             if (!sink.isJob()) {
-                Backlog.Snapshot snapshot = backlog.of(sink, topics);
-                boolean flushed = !runsHereAlone(sink, snapshot, progress) || flushAt.test(sink, snapshot.ends());
+                Group group = groupOf(sink, topics);
+                boolean flushed = !runsHereAlone(sink, group, progress)
+                        || flushAt.test(sink, group.backlog().ends());
                 if (!flushed) {
-                    flushing.put(sink, snapshot.ends());
+                    flushing.put(sink, group.backlog().ends());
                 }
-                through = through && flushed && isThrough(sink, snapshot);
-                groups.put(sink, snapshot);
+                through = through && flushed && isThrough(sink, group);
+                groups.put(sink, group);
             }
         }
         return through;
     }
 
-    private boolean isThrough(Subscriber part, Backlog.Snapshot snapshot) {
-        return snapshot.assigned()
-                ? backlog.isEmpty(snapshot)
-                : part.certain() && snapshot.ends().isEmpty();
+    private boolean isThrough(Subscriber part, Group group) {
+        return group.isAssigned()
+                ? group.backlog().isEmpty(probe)
+                : part.certain() && group.backlog().ends().isEmpty();
     }
 
-    private static boolean runsHereAlone(Subscriber part, Backlog.Snapshot snapshot, Progress progress) {
+    private static boolean runsHereAlone(Subscriber part, Group group, Progress progress) {
         long here = progress.members(part);
-        return here > 0 && snapshot.members() <= here;
+        return here > 0 && group.members() <= here;
     }
 
     void notYet() {

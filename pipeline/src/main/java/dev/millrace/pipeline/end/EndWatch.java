@@ -1,9 +1,11 @@
 package dev.millrace.pipeline.end;
 
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
 import java.util.List;
@@ -24,7 +26,12 @@ public final class EndWatch {
     private final EndSchedule schedule = new EndSchedule();
 
     /** @param configs those of the pipeline's connectors and jobs on the worker, by name */
-    public EndWatch(Graph graph, ConnectWorker worker, Backlog backlog, Map<String, Map<String, String>> configs) {
+    public EndWatch(
+            Graph graph,
+            ConnectWorker worker,
+            ClusterAdmin cluster,
+            Backlog.Probe probe,
+            Map<String, Map<String, String>> configs) {
         this.worker = worker;
         this.parts = configs.keySet();
         this.followedJobs = configs.entrySet().stream()
@@ -32,7 +39,7 @@ public final class EndWatch {
                 .map(Map.Entry::getKey)
                 .toList();
         this.end = new EndOfInput(
-                graph.subscribers(), backlog, (sink, ends) -> worker.flushAt(graph.connector(sink), ends));
+                graph.subscribers(), cluster, probe, (sink, ends) -> worker.flushAt(graph.connector(sink), ends));
     }
 
     /** Returns whether the sources have no more records, so that the end is near. */

@@ -150,6 +150,13 @@ public record DeployedPipeline(
         return reached(part, DeployedPart::feeds);
     }
 
+    /** Returns some parts without duplicates, each after those that feed it. */
+    public List<DeployedPart> inFlowOrder(Stream<DeployedPart> some) {
+        return some.distinct()
+                .sorted(Comparator.comparingInt(part -> upstream(part).size()))
+                .toList();
+    }
+
     private List<DeployedPart> reached(DeployedPart start, BiPredicate<DeployedPart, DeployedPart> isNext) {
         List<DeployedPart> reached = new ArrayList<>(List.of(start));
         for (int i = 0; i < reached.size(); i++) {

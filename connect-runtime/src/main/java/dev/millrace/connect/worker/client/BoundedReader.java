@@ -202,7 +202,7 @@ public final class BoundedReader implements PartitionReader, Backlog.Probe, Auto
     }
 
     /** Returns whether the last poll has reached these offsets. It also passes transaction markers and aborted records. */
-    public boolean hasReached(Map<TopicPartition, Long> ends) {
+    private boolean hasReached(Map<TopicPartition, Long> ends) {
         return ends.entrySet().stream().allMatch(end -> consumer().position(end.getKey()) >= end.getValue());
     }
 

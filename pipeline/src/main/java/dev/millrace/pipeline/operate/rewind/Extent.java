@@ -9,7 +9,6 @@ import dev.millrace.pipeline.job.StateSetting;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.streams.evolution.TopicRole;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -88,11 +87,8 @@ public record Extent(
                 .filter(part -> sources.stream()
                         .anyMatch(source -> source.resent().stream().anyMatch(part::reads)))
                 .flatMap(part -> Stream.concat(Stream.of(part), pipeline.downstream(part).stream()));
-        return Stream.of(jobs.stream(), sinks.stream(), ofResent)
-                .flatMap(parts -> parts)
-                .distinct()
-                .sorted(Comparator.comparingInt(part -> pipeline.upstream(part).size()))
-                .toList();
+        return pipeline.inFlowOrder(
+                Stream.of(jobs.stream(), sinks.stream(), ofResent).flatMap(parts -> parts));
     }
 
     /**

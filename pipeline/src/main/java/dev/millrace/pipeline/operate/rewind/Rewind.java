@@ -21,6 +21,7 @@ import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
+import dev.millrace.pipeline.operate.await.PipelineWait;
 import dev.millrace.pipeline.operate.purge.BrokerCleanup;
 import dev.millrace.pipeline.operate.purge.SchemaCleanup;
 import dev.millrace.pipeline.operate.replan.Replanning;
@@ -112,11 +113,43 @@ public final class Rewind {
             if (request.action() != OperationRequest.Action.CLEAR) {
                 context.progress("starting " + String.join(", ", extent.connectors()));
                 suspension.end();
-                warnings.addAll(CatchUp.await(context, suspension, extent));
-                ofSinks = context.isLive() ? warningsOfSinks() : ofSinks;
+                if (context.isLive()) {
+                    awaitResult();
+                    ofSinks = warningsOfSinks();
+                } else {
+                    context.runToEnd();
+                }
             }
         }
         return report(request.dryRun(), plans.keySet(), ofSinks);
+    }
+
+    private void awaitResult() throws InterruptedException {
+        try (var wait = new PipelineWait(context, suspension)) {
+            for (SourceReset source : extent.sources()) {
+                wait.awaitUntil(source.source().connector(), () -> source.isRead(worker));
+            }
+            for (DeployedPart reader : extent.readers()) {
+                wait.awaitArrival(reader);
+            }
+            for (DeployedPart sink : extent.sinks()) {
+                awaitReplacement(sink, wait);
+            }
+            warnings.addAll(wait.warnings());
+        }
+    }
+
+    /** No offset shows that an empty result has replaced the old rows, so this asks the target. */
+    private void awaitReplacement(DeployedPart sink, PipelineWait wait) throws InterruptedException {
+        List<String> topics = extent.topics().stream().filter(sink::reads).toList();
+        try (OldRows rows = topics.isEmpty() ? null : open(sink)) {
+            if (rows != null && wait.warnings().isEmpty()) {
+                wait.awaitUntil(
+                        sink.connector(),
+                        () -> !rows.isReplacing(topics)
+                                || !extent.connectors().stream().allMatch(wait::runs));
+            }
+        }
     }
 
     /** A run plans its queries from its file, and so does {@code apply}. Those of a rollback are only tried, since they are not deployed yet. */

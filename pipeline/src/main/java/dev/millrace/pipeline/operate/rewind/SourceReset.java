@@ -9,7 +9,6 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Trait;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -54,7 +53,7 @@ public record SourceReset(
     boolean isRead(ConnectWorker worker) {
         Set<Map<String, String>> requests =
                 resent.stream().map(Mirror::resendPartition).collect(Collectors.toSet());
-        return worker.worker().startOrder().behind(List.of(source.connector())).isEmpty()
+        return !worker.worker().startOrder().isBehind(source.connector())
                 && worker.offsets(source.connector()).offsets().stream()
                         .noneMatch(entry -> requests.contains(entry.partition())
                                 && !Map.of().equals(entry.offset()));

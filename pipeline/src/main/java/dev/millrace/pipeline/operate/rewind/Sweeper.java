@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.pipeline.operate.await.PartWatch;
 import dev.millrace.rows.Lasting;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.LogStatus.Phase;
@@ -154,7 +155,7 @@ public final class Sweeper implements AutoCloseable {
 
     /** A run that ends leaves its doubts to the user, who has seen their warnings and can add {@code --verify}. */
     private void sweep(Context context, String name) throws InterruptedException {
-        if (!new SinkProgress(context, name).isRunning()) {
+        if (!new PartWatch(context).isHealthy(name)) {
             return;
         }
         Doubts doubts = Doubts.of(worker, name);

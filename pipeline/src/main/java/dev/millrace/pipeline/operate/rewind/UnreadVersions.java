@@ -1,31 +1,27 @@
 package dev.millrace.pipeline.operate.rewind;
 
-import dev.millrace.connect.plan.Broadcast;
-import dev.millrace.connect.plan.TargetState;
-import dev.millrace.connect.worker.Clients;
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.Suspension;
+import dev.millrace.pipeline.operate.await.PartWatch;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.position.Positions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.TopicPartition;
 
 /** Keeps a rewind from deleting the versions that a history has yet to read. */
 final class UnreadVersions {
 
-    private static final long PAUSE_MS = 500;
-
     private final OperationContext context;
     private final ConnectWorker worker;
+    private final PartWatch parts;
     private final Suspension suspension;
     private final Set<String> topics;
     private final List<DeployedPart> histories;
@@ -34,6 +30,7 @@ final class UnreadVersions {
     UnreadVersions(OperationContext context, Suspension suspension, List<DeployedPart> sinks, Set<String> topics) {
         this.context = context;
         this.worker = context.worker();
+        this.parts = new PartWatch(context);
         this.suspension = suspension;
         this.topics = topics;
         // An earlier attempt has stopped a sink only after this wait.
@@ -46,7 +43,8 @@ final class UnreadVersions {
     /** @throws PipelineException if a history has unread versions, and is not at work */
     void requireReaders() {
         for (DeployedPart sink : histories) {
-            if (!isAtWork(sink.connector()) && hasUnread(sink)) {
+            boolean isAtWork = context.isLive() && parts.isHealthy(sink.connector());
+            if (!isAtWork && hasUnread(sink)) {
                 throw new PipelineException("the history of " + sink.connector()
                         + " would lose the versions that it has not read: let it catch up first");
             }
@@ -64,10 +62,7 @@ final class UnreadVersions {
             for (DeployedPart sink : histories) {
                 while (hasUnread(sink)) {
                     requireReaders();
-                    context.progress(
-                            "waiting until the history of " + sink.connector() + " has committed all versions");
-                    worker.writable().broadcast(new Broadcast.Commit(sink.connector()));
-                    TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+                    parts.pauseForCommit(sink);
                 }
             }
         } catch (InterruptedException | RuntimeException e) {
@@ -76,30 +71,11 @@ final class UnreadVersions {
         }
     }
 
-    private boolean isAtWork(String sink) {
-        return context.isLive()
-                && worker.targetState(sink) == TargetState.RUNNING
-                && worker.views().measuredDetails(sink).trouble() == null;
-    }
-
     private boolean hasUnread(DeployedPart sink) {
-        Map<TopicPartition, Long> committed = worker.worker()
-                .cluster()
-                .committed(Clients.sinkGroup(sink.connector(), worker.config(sink.connector())));
-        var found = new AtomicBoolean();
-        try (var reader = worker.worker().committedReader()) {
-            List<TopicPartition> partitions = topics.stream()
-                    .filter(sink::reads)
-                    .flatMap(topic -> reader.partitions(topic).stream())
-                    .toList();
-            endsOfStates(sink, reader.ends(partitions))
-                    .forEach((partition, end) ->
-                            reader.read(partition, committed.getOrDefault(partition, 0L), first -> {
-                                found.compareAndSet(false, first.offset() < end);
-                                return false;
-                            }));
+        Backlog backlog = parts.backlog(sink, topic -> topics.contains(topic) && sink.reads(topic));
+        try (var probe = worker.worker().committedReader()) {
+            return !backlog.isEmptyBefore(endsOfStates(sink, backlog.ends()), probe);
         }
-        return found.get();
     }
 
     /** Leaves out the records of an unfinished step. They are no state of their table, and no sink reads them. */
@@ -112,7 +88,7 @@ final class UnreadVersions {
             Map<TopicPartition, Long> announced = positions.announced(topics);
             ends.replaceAll((partition, end) -> positions.kindOf(partition.topic()) == Positions.Kind.PLAIN
                     ? end
-                    : announced.getOrDefault(partition, 0L));
+                    : Math.min(end, announced.getOrDefault(partition, 0L)));
         }
         return ends;
     }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.verify;
 
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.verify.RowSides;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -14,6 +15,7 @@ import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
+import dev.millrace.pipeline.operate.await.PartWatch;
 import dev.millrace.pipeline.operate.replan.PlanFit;
 import dev.millrace.pipeline.operate.replan.PresentTables;
 import dev.millrace.pipeline.sql.ChecksQuery;
@@ -38,6 +40,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * One comparison of some sinks' targets with their inputs. A first reading of both ends compares checksums. Only if they differ, a second
@@ -48,11 +51,15 @@ final class Inspection implements AutoCloseable {
     private static final String PARTLY_REPAIRED =
             "its changes so far stay, and millrace verify lists the remaining differences";
 
+    /** The longest wait for a sink's next commit. A sink of files finishes them once a minute. */
+    private static final long COMMIT_MS_MAX = 130_000;
+
     private final OperationContext context;
     private final ConnectWorker worker;
     private final DeployedPipeline pipeline;
     private final Pulse pulse;
-    private final Transit transit;
+    private final PartWatch parts;
+    private final SourceWait sources;
     private final Inputs inputs;
     private final JobGaps gaps;
     private final PresentTables present;
@@ -65,9 +72,10 @@ final class Inspection implements AutoCloseable {
         this.worker = context.worker();
         this.pipeline = DeployedPipeline.of(worker, request.name());
         this.pulse = new Pulse(context);
-        this.transit = new Transit(context, pulse);
+        this.parts = new PartWatch(context);
+        this.sources = new SourceWait(context, pulse);
         this.inputs = new Inputs(worker, pipeline, pulse);
-        this.gaps = new JobGaps(worker, pipeline);
+        this.gaps = new JobGaps(context, pipeline);
         this.present = new PresentTables(worker, pipeline.all());
         this.tables = request.tables();
         this.sinks = pipeline.selected().stream()
@@ -99,19 +107,19 @@ final class Inspection implements AutoCloseable {
                 .filter(sink -> !sink.findings.hasFailed() && !sink.checksums.agree())
                 .toList();
         for (SinkCheck sink : doubtful) {
-            transit.awaitFirstRows(inputs.sourcesOf(sink.part));
-            sink.attempt(() -> sink.topics().mark(partition -> true));
+            sources.awaitFirstRows(inputs.sourcesOf(sink.part));
+            sink.attempt(() -> sink.topics().mark());
         }
         for (SinkCheck sink : doubtful) {
-            transit.awaitSink(sink);
+            awaitWritten(sink);
         }
         pulse.phase("second look, ");
-        long startMs = transit.nowMs();
+        long startMs = context.clock().millis();
         read(
                 doubtful,
                 SinkCheck::comparison,
                 sink -> sink.beginComparison(worker.settings().jobs().stateDir()));
-        long endMs = transit.nowMs();
+        long endMs = context.clock().millis();
         pulse.phase("");
         for (SinkCheck sink : doubtful) {
             pulse.step("comparing the rows of " + sink.part.connector());
@@ -130,7 +138,7 @@ final class Inspection implements AutoCloseable {
                 sink.attempt(sink::readChanges);
                 return sink.hasDifferences();
             };
-            transit.awaitChanges(sink.findings, stillDiffers, inputs.sourcesOf(sink.part), startMs, endMs);
+            sources.awaitChanges(sink.findings, stillDiffers, inputs.sourcesOf(sink.part), startMs, endMs);
             sink.attempt(() -> sink.comparison().differences(difference -> {
                 pulse.onRow();
                 sink.findings.add(difference);
@@ -140,15 +148,36 @@ final class Inspection implements AutoCloseable {
         return sinks.stream().map(sink -> sink.findings).toList();
     }
 
+    /** Waits until a sink has written all records before the mark of its topics, for as long as it makes progress. */
+    private void awaitWritten(SinkCheck sink) throws InterruptedException {
+        String name = sink.part.connector();
+        Map<TopicPartition, Long> last = Map.of();
+        for (long movedMs = context.clock().millis(); !sink.findings.hasFailed(); parts.pauseForCommit(sink.part)) {
+            Backlog backlog = parts.backlog(sink.part, sink.part::reads);
+            if (sink.topics().isWritten(backlog)) {
+                return;
+            }
+            long nowMs = context.clock().millis();
+            movedMs = backlog.offsets().equals(last) ? movedMs : nowMs;
+            last = backlog.offsets();
+            String standstill = parts.standstill(name);
+            if (!context.isLive() || standstill != null || nowMs - movedMs > COMMIT_MS_MAX) {
+                sink.findings.onBacklog(
+                        name + (standstill == null ? "" : " is " + standstill + ", and") + " has records yet to write");
+                return;
+            }
+        }
+    }
+
     /** Checks the queries before the compared tables, and their sources. Returns the verdict with those findings too. */
     Verdict withQueries(Verdict ofSinks) throws InterruptedException {
         List<Findings> all = new ArrayList<>(ofSinks.parts());
         List<QueryCheck> checks = queries.values().stream()
-                .map(job -> new QueryCheck(worker, job))
+                .map(job -> new QueryCheck(context, job))
                 .toList();
         for (QueryCheck check : checks) {
             if (planFits(check.job, check.findings)) {
-                check.run(pipeline, transit, pulse);
+                check.run(pipeline, pulse);
             }
             all.add(check.findings);
         }
@@ -236,7 +265,7 @@ final class Inspection implements AutoCloseable {
                         + (open.isEmpty() ? "it can't be read again" : "others write them too"));
                 return findings;
             }
-            transit.awaitFirstRows(List.of(source));
+            sources.awaitFirstRows(List.of(source));
             compareSource(findings, () -> {
                 var ends = reader.ends(worker.worker().cluster().partitions(read::containsKey));
                 var before =
@@ -256,7 +285,7 @@ final class Inspection implements AutoCloseable {
     /** A row that comes and goes between two polls gets no record, so a difference counts only if a second reading has it too. */
     private void compareSource(Findings findings, Supplier<SourceCheck> checks) throws InterruptedException {
         try (SourceCheck first = checks.get()) {
-            first.compare(transit, row -> true);
+            first.compare(sources, row -> true);
             if (!first.hasDifferences() || findings.hasBacklog() || !context.isLive()) {
                 first.report();
                 return;
@@ -264,7 +293,7 @@ final class Inspection implements AutoCloseable {
             findings.restart();
             pulse.phase("second look, ");
             try (SourceCheck second = checks.get()) {
-                second.compare(transit, first::differs);
+                second.compare(sources, first::differs);
                 second.report();
             }
         } finally {
@@ -323,10 +352,9 @@ final class Inspection implements AutoCloseable {
                 sink.findings.note(
                         "the result of " + writer.connector() + " is taken as it is, and not computed again");
             }
-            sink.attempt(() -> Optional.ofNullable(transit.gapOf(writer)).ifPresent(sink.findings::onOutdated));
             sink.attempt(() -> gaps.of(writer).forEach(sink.findings::onOutdated));
         } else {
-            Optional.ofNullable(transit.standstill(writer))
+            Optional.ofNullable(parts.standstill(writer.connector()))
                     .ifPresent(state -> sink.findings.note(
                             writer.connector() + " is " + state + ", so the jobs may lack its latest rows"));
         }
@@ -338,7 +366,7 @@ final class Inspection implements AutoCloseable {
                 .filter(sink -> !sink.findings.agree())
                 .flatMap(sink -> Stream.concat(
                         Stream.of(sink.part),
-                        inputs.sourcesOf(sink.part).stream().filter(transit::pauses)))
+                        inputs.sourcesOf(sink.part).stream().filter(sources::pauses)))
                 .map(DeployedPart::connector)
                 .distinct()
                 .toList();

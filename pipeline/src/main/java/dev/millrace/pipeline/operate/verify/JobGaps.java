@@ -1,25 +1,34 @@
 package dev.millrace.pipeline.operate.verify;
 
+import dev.millrace.connect.arrival.Backlog;
+import dev.millrace.connect.plan.Suspended;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.DeadLetter;
 import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.job.StateSetting;
 import dev.millrace.pipeline.operate.DeployedPipeline;
+import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.pipeline.operate.await.PartWatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
-/** Finds the reasons why a job's result is wrong although it follows from the job's topics. One thread. */
+/** Finds the reasons why a job's result may be wrong or outdated, although its target equals the job's topics. One thread. */
 final class JobGaps {
+    private final OperationContext context;
     private final ConnectWorker worker;
     private final DeployedPipeline pipeline;
     private final Map<String, List<String>> found = new HashMap<>();
 
-    JobGaps(ConnectWorker worker, DeployedPipeline pipeline) {
-        this.worker = worker;
+    JobGaps(OperationContext context, DeployedPipeline pipeline) {
+        this.context = context;
+        this.worker = context.worker();
         this.pipeline = pipeline;
     }
 
@@ -30,6 +39,13 @@ final class JobGaps {
     private List<String> find(DeployedPart job) {
         List<String> gaps = new ArrayList<>();
         String name = job.connector();
+        Suspended mark = worker.worker().storage().plan().image().suspended().get(name);
+        String standstill = context.isLive() ? new PartWatch(context).standstill(name) : "not running";
+        if (mark != null) {
+            gaps.add(name + " is " + mark.reason());
+        } else if (standstill != null && hasBacklog(job)) {
+            gaps.add(name + " is " + standstill + ", and has records yet to read: let it catch up, then verify again");
+        }
         for (String topic : job.wiring().inputs()) {
             if (pipeline.all().stream()
                     .anyMatch(part ->
@@ -43,6 +59,19 @@ final class JobGaps {
                     + " aside: correct the cause and recompute it, or discard its dead letters");
         }
         return gaps;
+    }
+
+    /** Takes the topics of a halted job from its commits, since its group has none for a global table. */
+    private boolean hasBacklog(DeployedPart job) {
+        Set<String> committed = worker.worker().cluster().committedTopics(Objects.requireNonNull(job.group()));
+        Backlog backlog = new PartWatch(context).backlog(job, committed.isEmpty() ? job::reads : committed::contains);
+        // The outline names the present repartition topics. The other commits are from an earlier topology.
+        String outline = StateSetting.jsonIn(job.config());
+        var ends = new HashMap<>(backlog.ends());
+        ends.keySet().removeIf(each -> !job.reads(each.topic()) && !outline.contains('"' + each.topic() + '"'));
+        try (var probe = worker.worker().committedReader()) {
+            return !backlog.isEmptyBefore(ends, probe);
+        }
     }
 
     static long pendingLetters(ConnectWorker worker, DeployedPart part) {

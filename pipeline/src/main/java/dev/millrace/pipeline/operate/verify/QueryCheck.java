@@ -1,8 +1,8 @@
 package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.connect.verify.RowComparison;
-import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.pipeline.PipelineException;
@@ -11,9 +11,13 @@ import dev.millrace.pipeline.code.JobClassLoader;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.DeployedPipeline;
+import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.pipeline.operate.await.PartWatch;
 import dev.millrace.pipeline.sql.JavaFunctions;
 import dev.millrace.pipeline.sql.QueryTasks;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
@@ -32,22 +36,28 @@ import dev.millrace.streams.state.table.TableStorage;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the query of a job from the rows of its input topics and from empty stores, and compares the job's topics with the result. */
 final class QueryCheck {
 
     private static final int ROWS_PER_MEMORY_CHECK = 500;
+
+    /** The longest wait for a job to come to rest or to a position. */
+    private static final long STATE_WAIT_MS_MAX = 4_000;
 
     final DeployedPart job;
     final Findings findings;
@@ -56,22 +66,25 @@ final class QueryCheck {
     /** The views that a recomputation must equal. */
     final List<QueryPlan.View> views = new ArrayList<>();
 
+    private final OperationContext context;
     private final RunningWorker worker;
-
+    private final PartWatch parts;
     private final QueryPlan plan;
     private final List<String> code;
 
-    QueryCheck(ConnectWorker connect, DeployedPart job) {
+    QueryCheck(OperationContext context, DeployedPart job) {
         JobConfig config = JobConfig.of(job.config());
-        this.worker = connect.worker();
-        this.format = SqlJob.rowsOn(connect, config.config());
+        this.context = context;
+        this.worker = context.worker().worker();
+        this.parts = new PartWatch(context);
+        this.format = SqlJob.rowsOn(context.worker(), config.config());
         this.findings = new Findings(job);
         this.job = job;
         this.code = config.code();
         this.plan = PlanJson.read(config.settings().getOrDefault(SqlJob.PLAN, ""));
     }
 
-    void run(DeployedPipeline pipeline, Transit transit, Pulse pulse) throws InterruptedException {
+    void run(DeployedPipeline pipeline, Pulse pulse) throws InterruptedException {
         try (BoundedReader reader = worker.committedReader()) {
             var topics = new InternalTopics(
                     Objects.requireNonNull(job.group()),
@@ -79,7 +92,7 @@ final class QueryCheck {
             plan.views().stream()
                     .filter(view -> isComputable(view, pipeline, reader))
                     .forEach(views::add);
-            var ends = views.isEmpty() ? null : transit.awaitState(job, topics.repartitionTopics(), pipeline);
+            var ends = views.isEmpty() ? null : awaitState(topics.repartitionTopics(), pipeline, reader);
             if (ends != null) {
                 compare(new TopicSnapshot(reader, ends, worker.jobState().directory(), pulse));
             } else {
@@ -88,6 +101,47 @@ final class QueryCheck {
         } catch (KafkaException | StreamsException | PipelineException e) {
             findings.fail("its query can't be computed", e);
         }
+    }
+
+    /** Returns offsets at which the job's topics have the whole result of its input: their ends at rest, or else a position. Null if it reaches neither. */
+    private @Nullable Map<TopicPartition, Long> awaitState(
+            Set<String> repartitionTopics, DeployedPipeline pipeline, BoundedReader reader)
+            throws InterruptedException {
+        Predicate<String> isRead = topic -> job.reads(topic) || repartitionTopics.contains(topic);
+        var partitions = worker.cluster().partitions(isRead.or(job::writes));
+        for (long limitMs = context.clock().millis() + STATE_WAIT_MS_MAX; ; parts.pauseForCommit(job)) {
+            var ends = reader.ends(partitions);
+            // The cluster's ends include open transactions.
+            if (!worker.cluster().committed(Objects.requireNonNull(job.group())).isEmpty()
+                    && parts.backlog(job, isRead).isEmpty(reader)
+                    && ends.equals(worker.cluster().ends(partitions))) {
+                return ends;
+            }
+            Position position = position(pipeline);
+            if (position != null || !context.isLive() || context.clock().millis() > limitMs) {
+                return position == null ? null : position.ends();
+            }
+        }
+    }
+
+    /** Plain input and the timers of a job in Java can change a result while its position stays. A halted job's position may be compacted away. */
+    private @Nullable Position position(DeployedPipeline pipeline) {
+        Positions positions = worker.storage().positionsOf("", worker.admin());
+        if (positions == null) {
+            return null;
+        }
+        positions.sync();
+        Set<String> topics = new HashSet<>(job.wiring().outputs());
+        for (DeployedPart part :
+                Stream.concat(Stream.of(job), pipeline.upstream(job).stream()).toList()) {
+            if (part.type() == ConnectorType.JOB
+                    && (!JobConfig.isQuery(part.config()) || parts.standstill(part.connector()) != null)) {
+                return null;
+            }
+            topics.addAll(part.wiring().inputs());
+        }
+        boolean areStepped = topics.stream().allMatch(topic -> positions.kindOf(topic) == Positions.Kind.STEPPED);
+        return areStepped ? positions.nextStep(topics, null) : null;
     }
 
     private boolean isComputable(QueryPlan.View view, DeployedPipeline pipeline, BoundedReader reader) {

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.verify;
 
+import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.storage.StorageLog;
 import java.util.HashMap;
@@ -10,7 +11,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads the topics of a sink or job without its group. */
+/** Reads the topics of a sink without its group. */
 final class SinkTopics implements AutoCloseable {
 
     private final BoundedReader reader;
@@ -30,9 +31,9 @@ final class SinkTopics implements AutoCloseable {
         return !reader.hasLostRecords(topic);
     }
 
-    /** Lets the records after the present ends of some partitions count as new. */
-    void mark(Predicate<TopicPartition> chosen) {
-        marks.putAll(reader.ends(partitions().stream().filter(chosen).toList()));
+    /** Lets the records after the present ends count as new. */
+    void mark() {
+        marks.putAll(reader.ends(partitions()));
     }
 
     /** Lets the records from these offsets on count as new, and all records of a partition without one. */
@@ -54,21 +55,9 @@ final class SinkTopics implements AutoCloseable {
         reader.follow(partitions(), next, records);
     }
 
-    /** Returns whether a group has committed all records before the {@link #mark}. Transaction markers don't count. */
-    boolean isPassed(Map<TopicPartition, Long> committed) {
-        return marks.entrySet().stream().allMatch(mark -> {
-            long next = committed.getOrDefault(mark.getKey(), 0L);
-            return next >= mark.getValue() || firstRecord(mark.getKey(), next) >= mark.getValue();
-        });
-    }
-
-    private long firstRecord(TopicPartition partition, long from) {
-        long[] first = {Long.MAX_VALUE};
-        reader.read(partition, from, record -> {
-            first[0] = record.offset();
-            return false;
-        });
-        return first[0];
+    /** Returns whether the sink has committed all records before the {@link #mark}. */
+    boolean isWritten(Backlog ofSink) {
+        return ofSink.isEmptyBefore(marks, reader);
     }
 
     private List<TopicPartition> partitions() {

@@ -51,11 +51,11 @@ final class SourceCheck implements OpenSource.Reader, AutoCloseable {
     }
 
     /** Finds the differences among some rows that no later record explains. */
-    void compare(Transit transit, Predicate<TargetRow> isInDoubt) throws InterruptedException {
+    void compare(SourceWait wait, Predicate<TargetRow> isInDoubt) throws InterruptedException {
         before.pulse().step("reading " + source.connector());
-        long startMs = transit.nowMs();
+        long startMs = wait.nowMs();
         open.read(this);
-        long endMs = transit.nowMs();
+        long endMs = wait.nowMs();
         tables.values().forEach(table -> before.addTo(comparison, table, findings));
         RowBag awaited = comparison.newBag();
         comparison.end(difference -> isInDoubt.test(difference.row()) && await(difference, awaited));
@@ -64,7 +64,7 @@ final class SourceCheck implements OpenSource.Reader, AutoCloseable {
             before.reader().follow(next, record -> onChange(record, awaited));
             return !awaited.isEmpty();
         };
-        transit.awaitChanges(findings, awaitsMore, List.of(source), startMs, endMs);
+        wait.awaitChanges(findings, awaitsMore, List.of(source), startMs, endMs);
     }
 
     boolean hasDifferences() {

@@ -7,10 +7,10 @@ import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.supervision.StatusView;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
-import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.EndWatch;
 import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.graph.Graph;
@@ -219,9 +219,9 @@ record RunSession(
                         found -> console.line((found.isWarning() ? "warning: " : "")
                                 + console.words().apply(found)));
                 var reader = BoundedReader.committed(brokers.config(Map.of()))) {
-            var backlog = new Backlog(admin, reader);
+            var requests = new ClusterAdmin(admin);
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
-            var watch = new RunWatch(progress, new FailureLine(graph, worker), backlog, storage, display, stop, () -> {
+            var watch = new RunWatch(progress, new FailureLine(graph, worker), requests, storage, display, stop, () -> {
                 step.onTick();
                 display.showFindings(
                         LastVerdicts.findings(worker.worker(), part.configs().keySet()));
@@ -237,7 +237,7 @@ record RunSession(
                 return stopped(progress.get());
             }
             Optional<List<Finding>> end =
-                    watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()), isOperated);
+                    watch.untilDone(new EndWatch(graph, worker, requests, reader, part.configs()), isOperated);
             descriptions.keepTopics(worker.worker(), graph, true);
             if (end.isEmpty()) {
                 return stopped(progress.get());

@@ -1,7 +1,7 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.pipeline.PipelineException;
-import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.End;
 import dev.millrace.pipeline.end.EndWatch;
 import dev.millrace.pipeline.graph.Progress;
@@ -46,7 +46,7 @@ final class RunWatch {
 
     private final Supplier<Progress> snapshots;
     private final FailureLine failures;
-    private final Backlog backlog;
+    private final ClusterAdmin cluster;
     private final RunStorage storage;
     private final RunDisplay display;
     private final CountDownLatch stop;
@@ -56,14 +56,14 @@ final class RunWatch {
     RunWatch(
             Supplier<Progress> snapshots,
             FailureLine failures,
-            Backlog backlog,
+            ClusterAdmin cluster,
             RunStorage storage,
             RunDisplay display,
             CountDownLatch stop,
             Runnable onTick) {
         this.snapshots = snapshots;
         this.failures = failures;
-        this.backlog = backlog;
+        this.cluster = cluster;
         this.storage = storage;
         this.display = display;
         this.stop = stop;
@@ -82,7 +82,7 @@ final class RunWatch {
             Optional<End> end = waits ? Optional.empty() : watch.check(progress, nowMs);
             if (end.isPresent() && !isOperated.getAsBoolean()) {
                 storage.require();
-                return Optional.of(new Audit(progress).all(end.get(), backlog::isCompacted));
+                return Optional.of(new Audit(progress).all(end.get(), cluster::mayBeCompacted));
             }
             long tickByAgeMs = (nowMs - startedMs) / (watch.inputHasEnded(progress) ? 500 : 100);
             tickMs = Math.max(FINITE_TICK_MS, Math.min(tickByAgeMs, LOAD_TICK_MS_MAX));
@@ -127,7 +127,7 @@ final class RunWatch {
     private void warnOfMissingTopics(Progress progress) {
         try {
             new Audit(progress)
-                    .missingTopics(backlog.topics()).stream()
+                    .missingTopics(cluster.topicsWithInternal()).stream()
                             .filter(Finding::fails)
                             .forEach(finding -> display.warn(finding.text()));
         } catch (RetriableException e) {

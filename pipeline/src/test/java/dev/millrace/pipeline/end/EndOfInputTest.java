@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.end;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
@@ -9,6 +10,7 @@ import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.JobTopics;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -42,7 +45,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-class BacklogTest {
+class EndOfInputTest {
 
     private static final int RECORDS = 10;
 
@@ -114,14 +117,35 @@ class BacklogTest {
                 .get();
     }
 
-    private boolean isEmpty() throws InterruptedException {
-        try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
-            var backlog = new Backlog(admin, new BoundedReader(() -> probe));
-            var sink = Subscriber.ofSink(
-                    "sink",
-                    Map.of("topics.regex", partition.topic() + ".*", "consumer.override.group.id", partition.topic()));
-            return backlog.isEmpty(backlog.of(sink, backlog.list(sink::reads)));
+    private boolean isReached() {
+        return isReached(Subscriber.ofSink(
+                "sink",
+                Map.of("topics.regex", partition.topic() + ".*", "consumer.override.group.id", partition.topic())));
+    }
+
+    /** Looks at a part of another process often enough to find an end. */
+    private static boolean isReached(Subscriber part) {
+        var progress = new Progress(
+                new Graph("p", List.of(new Part(part.name(), part.name(), Map.of(), part, null, null)), null),
+                new WorkerProgress(List.of(), List.of(), List.of(), List.of()));
+        try (var probe = BoundedReader.committed(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            var end = new EndOfInput(List.of(part), new ClusterAdmin(admin), probe, (_, _) -> true);
+            return LongStream.range(0, 3)
+                    .anyMatch(nowMs -> end.reached(progress, nowMs).isPresent());
         }
+    }
+
+    /** Returns a producer whose open transaction has one record. */
+    private KafkaProducer<byte[], byte[]> inTransaction() {
+        var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", server.bootstrapServers(), "transactional.id", partition.topic()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>(partition.topic(), new byte[1]));
+        producer.flush();
+        return producer;
     }
 
     @Test
@@ -148,7 +172,8 @@ class BacklogTest {
         try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
             var end = new EndOfInput(
                     List.of(job, sink),
-                    new Backlog(admin, new BoundedReader(() -> probe)),
+                    new ClusterAdmin(admin),
+                    new BoundedReader(() -> probe),
                     (name, ends) -> flushed.add(name.name()));
             end.reached(progress, 0);
             assertThat(flushed).as("while the job lacks its topic").hasSize(1);
@@ -160,7 +185,7 @@ class BacklogTest {
     }
 
     @Test
-    void is_not_asked_for_a_while_when_a_sink_here_has_not_flushed() throws Exception {
+    void does_not_ask_the_cluster_for_a_while_when_a_sink_here_has_not_flushed() throws Exception {
         var sink = Subscriber.ofSink(
                 "sink", Map.of("topics", partition.topic(), "consumer.override.group.id", partition.topic()));
         var task = new WorkerProgress.Task(
@@ -176,7 +201,8 @@ class BacklogTest {
                         new ByteArraySerializer())) {
             var end = new EndOfInput(
                     List.of(sink),
-                    new Backlog(admin, new BoundedReader(() -> probe)),
+                    new ClusterAdmin(admin),
+                    new BoundedReader(() -> probe),
                     (name, ends) -> !asked.add(ends.get(partition)));
             end.reached(progress, 0);
             producer.send(new ProducerRecord<>(partition.topic(), new byte[1])).get();
@@ -187,27 +213,27 @@ class BacklogTest {
     }
 
     @Test
-    void has_what_is_left_of_a_topic_whose_beginning_has_expired() throws Exception {
+    void waits_for_the_rest_of_a_topic_whose_beginning_has_expired() throws Exception {
         expire(4);
-        assertThat(isEmpty()).isFalse();
+        assertThat(isReached()).isFalse();
     }
 
     @Test
-    void has_what_is_left_when_the_committed_offset_has_expired() throws Exception {
+    void waits_for_the_rest_when_the_committed_offset_has_expired() throws Exception {
         commit(2);
         expire(4);
-        assertThat(isEmpty()).isFalse();
+        assertThat(isReached()).isFalse();
     }
 
     @Test
-    void is_empty_once_all_records_have_expired() throws Exception {
+    void is_reached_once_all_records_have_expired() throws Exception {
         commit(2);
         expire(RECORDS);
-        assertThat(isEmpty()).isTrue();
+        assertThat(isReached()).isTrue();
     }
 
     @Test
-    void has_the_records_of_a_topic_that_the_group_has_not_found_yet() throws Exception {
+    void waits_for_the_records_of_a_topic_that_the_group_has_not_found_yet() throws Exception {
         commit(RECORDS);
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", server.bootstrapServers()),
@@ -216,15 +242,15 @@ class BacklogTest {
             producer.send(new ProducerRecord<>(partition.topic() + "_new", new byte[1]))
                     .get();
         }
-        assertThat(isEmpty()).isFalse();
+        assertThat(isReached()).isFalse();
     }
 
     @Test
-    void is_empty_once_the_end_is_committed() throws Exception {
+    void is_reached_once_the_end_is_committed() throws Exception {
         commit(RECORDS - 1);
-        assertThat(isEmpty()).isFalse();
+        assertThat(isReached()).isFalse();
         commit(RECORDS);
-        assertThat(isEmpty()).isTrue();
+        assertThat(isReached()).isTrue();
     }
 
     @Test
@@ -236,11 +262,28 @@ class BacklogTest {
         while (!member.assignment().contains(new TopicPartition(current, 0))) {
             member.poll(Duration.ofMillis(100));
         }
-        try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
-            var backlog = new Backlog(admin, new BoundedReader(() -> probe));
-            var job = Subscriber.withUnknownTopics("job", Account.Kind.JOB, partition.topic());
-            assertThat(backlog.isEmpty(backlog.of(job, backlog.list(job::reads))))
-                    .isTrue();
+        assertThat(isReached(Subscriber.withUnknownTopics("job", Account.Kind.JOB, partition.topic())))
+                .isTrue();
+    }
+
+    @Test
+    void waits_for_an_open_transaction_and_not_for_an_aborted_one() {
+        commit(RECORDS);
+        try (var producer = inTransaction()) {
+            assertThat(isReached()).isFalse();
+            producer.abortTransaction();
         }
+        await().until(this::isReached);
+    }
+
+    @Test
+    void waits_for_the_records_of_a_transaction_and_not_for_its_marker() {
+        commit(RECORDS);
+        try (var producer = inTransaction()) {
+            producer.commitTransaction();
+        }
+        assertThat(isReached()).isFalse();
+        commit(RECORDS + 1);
+        await().until(this::isReached);
     }
 }
