@@ -37,18 +37,24 @@ class ArchitectureTest {
             "operate",
             "testing");
 
-    @ArchTest
-    static final ArchRule packages_use_those_before_them_only = layers();
+    private static final List<String> OPERATIONS =
+            List.of("await", "purge", "replan", "verify", "maintenance", "rewind", "reload", "recompute", "runner");
 
-    private static ArchRule layers() {
+    @ArchTest
+    static final ArchRule packages_use_those_before_them_only = layers("dev.millrace.pipeline.", PACKAGES);
+
+    @ArchTest
+    static final ArchRule operations_use_those_before_them_only = layers("dev.millrace.pipeline.operate.", OPERATIONS);
+
+    private static ArchRule layers(String prefix, List<String> packages) {
         LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
-        for (String name : PACKAGES) {
-            layers = layers.optionalLayer(name).definedBy("dev.millrace.pipeline." + name + "..");
+        for (String name : packages) {
+            layers = layers.optionalLayer(name).definedBy(prefix + name + "..");
         }
-        for (int i = 0; i < PACKAGES.size(); i++) {
-            layers = layers.whereLayer(PACKAGES.get(i))
+        for (int i = 0; i < packages.size(); i++) {
+            layers = layers.whereLayer(packages.get(i))
                     .mayOnlyBeAccessedByLayers(
-                            PACKAGES.subList(i, PACKAGES.size()).toArray(String[]::new));
+                            packages.subList(i, packages.size()).toArray(String[]::new));
         }
         return layers;
     }

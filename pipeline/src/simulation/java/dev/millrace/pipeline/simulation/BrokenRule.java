@@ -124,10 +124,10 @@ enum BrokenRule {
             TRUE_VERDICTS, "connect.task.SinkOffsetReset", "Code.LOST_BEGINNING.warn(", "Code.OTHER.warn("),
     TRUSTS_RELOAD_AFTER_LOSS(
             TRUE_VERDICTS,
-            "pipeline.operate.rewind.Doubts",
+            "pipeline.operate.maintenance.Doubts",
             "store(worker, connector, hasEnded, doubts)",
             "store(worker, connector, hasEnded, List.of())"),
-    KEEPS_EDITED_TARGET_GREEN(TRUE_VERDICTS, "pipeline.operate.rewind.Sweeper", "scrubber.scrubIfDue();", ""),
+    KEEPS_EDITED_TARGET_GREEN(TRUE_VERDICTS, "pipeline.operate.maintenance.Sweeper", "scrubber.scrubIfDue();", ""),
     DATES_REPLACED_ROWS(
             TRUE_VERDICTS,
             "connect.worker.supervision.ActivityTracker",

@@ -22,6 +22,7 @@ import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.pipeline.operate.await.PipelineWait;
+import dev.millrace.pipeline.operate.maintenance.Doubts;
 import dev.millrace.pipeline.operate.purge.BrokerCleanup;
 import dev.millrace.pipeline.operate.purge.SchemaCleanup;
 import dev.millrace.pipeline.operate.replan.Replanning;

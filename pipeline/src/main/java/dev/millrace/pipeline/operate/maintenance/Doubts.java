@@ -1,4 +1,4 @@
-package dev.millrace.pipeline.operate.rewind;
+package dev.millrace.pipeline.operate.maintenance;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.storage.DueRepairs;
@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * A sink's stored problems with the code {@link Code#UNVERIFIED}. Evidence ends each of them, or replaces it by a due repair. One without a
  * table is about the rows of an earlier run.
  */
-record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
+public record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
 
     static Doubts of(ConnectWorker worker, String connector) {
         return new Doubts(
@@ -34,7 +34,8 @@ record Doubts(ConnectWorker worker, String connector, List<Problem> open) {
     }
 
     /** Stores a doubt for the table of each topic, in place of some of the part's problems. */
-    static void raise(ConnectWorker worker, String connector, Predicate<Problem> hasEnded, Collection<String> topics) {
+    public static void raise(
+            ConnectWorker worker, String connector, Predicate<Problem> hasEnded, Collection<String> topics) {
         List<Problem> doubts = topics.stream()
                 .map(topic -> Code.UNVERIFIED.of("{} is written again, and may keep outdated rows", Term.table(topic)))
                 .toList();

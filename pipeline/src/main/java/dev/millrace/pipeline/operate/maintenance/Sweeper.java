@@ -1,4 +1,4 @@
-package dev.millrace.pipeline.operate.rewind;
+package dev.millrace.pipeline.operate.maintenance;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;

@@ -1,4 +1,4 @@
-package dev.millrace.pipeline.operate.rewind;
+package dev.millrace.pipeline.operate.maintenance;
 
 import java.util.Comparator;
 import java.util.HashMap;

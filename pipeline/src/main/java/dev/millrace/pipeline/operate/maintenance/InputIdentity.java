@@ -1,4 +1,4 @@
-package dev.millrace.pipeline.operate.rewind;
+package dev.millrace.pipeline.operate.maintenance;
 
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.RunningWorker;

@@ -1,8 +1,8 @@
-package dev.millrace.pipeline.operate.rewind;
+package dev.millrace.pipeline.operate.maintenance;
 
-import static dev.millrace.pipeline.operate.rewind.ScrubSchedule.PAUSE_MS_MIN;
-import static dev.millrace.pipeline.operate.rewind.ScrubSchedule.ROWS_MAX;
-import static dev.millrace.pipeline.operate.rewind.ScrubSchedule.TABLES_MAX;
+import static dev.millrace.pipeline.operate.maintenance.ScrubSchedule.PAUSE_MS_MIN;
+import static dev.millrace.pipeline.operate.maintenance.ScrubSchedule.ROWS_MAX;
+import static dev.millrace.pipeline.operate.maintenance.ScrubSchedule.TABLES_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
