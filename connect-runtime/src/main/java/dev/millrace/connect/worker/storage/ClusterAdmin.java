@@ -270,7 +270,7 @@ public record ClusterAdmin(Admin client, Duration timeout) {
     }
 
     /** Returns the same offsets with their metadata. */
-    public Map<TopicPartition, OffsetAndMetadata> commits(String group) {
+    private Map<TopicPartition, OffsetAndMetadata> commits(String group) {
         var answer = client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
         var found = find(answer, "read the offsets of group " + group, GroupIdNotFoundException.class);
         Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(found.orElse(Map.of()));

@@ -2,8 +2,6 @@ package dev.millrace.pipeline.operate.maintenance;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.storage.DueRepairs;
-import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
@@ -171,9 +169,7 @@ record Sweep(OperationContext context, String connector, Consumer<Problem> out) 
                     .verifying(connector);
             out.accept(due.asWarning());
             if (!reason.equals(NOT_WRITTEN)) {
-                Futures.get(
-                        new DueRepairs(context.worker().writable()).update(connector, ended -> false, List.of(due)),
-                        "store the due repairs of " + connector);
+                Doubts.store(context.worker(), connector, _ -> false, List.of(due));
             }
         }
         rows.forget();
