@@ -22,7 +22,7 @@ import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.TaskSetup;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.TableOwner;
 import dev.millrace.streams.state.table.TableStorage;
@@ -142,7 +142,7 @@ public final class QueryTasks {
                 }
                 if (complete) {
                     task.closeWindows(
-                            task.partitions().stream().collect(toMap(each -> each, each -> CatchUp.END)),
+                            task.partitions().stream().collect(toMap(each -> each, each -> CaughtUpTimes.END)),
                             0,
                             () -> false);
                     task.flush();

@@ -3,7 +3,7 @@ package dev.millrace.streams.process;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.process.progress.Watermarks;
 import dev.millrace.streams.state.table.Tables;
@@ -175,7 +175,7 @@ public final class StreamTask {
     /**
      * Lets the operators whose input is idle or has ended close their windows. Call it between steps.
      *
-     * @param caughtUpMs see {@link CatchUp#byPartition}
+     * @param caughtUpMs see {@link CaughtUpTimes#byPartition}
      * @param lastRecordMs the start of the time without input
      * @return false if the time was up before all were closed; a later call continues
      */
@@ -183,7 +183,7 @@ public final class StreamTask {
         List<TaskGraph.Input> inputs = byPartition.values().stream()
                 .map(queue -> new TaskGraph.Input(
                         queue.partition.topic(),
-                        caughtUpMs.getOrDefault(queue.partition, CatchUp.UNKNOWN),
+                        caughtUpMs.getOrDefault(queue.partition, CaughtUpTimes.UNKNOWN),
                         queue.partitionTimeMs(),
                         queue.unprocessed() > 0))
                 .toList();

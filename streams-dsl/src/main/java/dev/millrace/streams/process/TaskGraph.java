@@ -4,7 +4,7 @@ import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.time.InputRule;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.state.RestorableStore;
@@ -49,7 +49,7 @@ public interface TaskGraph extends AutoCloseable {
     /**
      * The state of one input partition of the task.
      *
-     * @param caughtUpMs see {@link CatchUp}
+     * @param caughtUpMs see {@link CaughtUpTimes}
      * @param hasRecords whether records wait in the task
      */
     record Input(String topic, long caughtUpMs, long eventTimeMs, boolean hasRecords) {}

@@ -8,7 +8,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TopicFlow;
 import dev.millrace.streams.process.TaskGraph.Input;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.process.progress.HeldResults;
 import dev.millrace.streams.process.progress.TaskWatermarks;
@@ -61,7 +61,7 @@ final class WindowClosing {
             List<Input> own = inputs.stream()
                     .filter(input -> stage.topics().contains(input.topic()))
                     .toList();
-            long asOfMs = own.stream().mapToLong(Input::caughtUpMs).min().orElse(CatchUp.UNKNOWN);
+            long asOfMs = own.stream().mapToLong(Input::caughtUpMs).min().orElse(CaughtUpTimes.UNKNOWN);
             Idleness idleness = own.stream().anyMatch(Input::hasRecords) ? null : idleness(asOfMs, lastRecordMs);
             if (idleness != null
                     && (!stage.node().onIdle(idleness.within(timeIsUp), timeIsUp) || timeIsUp.getAsBoolean())) {
@@ -72,16 +72,19 @@ final class WindowClosing {
                 // downstream open.
                 long eventTimeMs = Math.min(
                         stage.clockLimitMs().getAsLong(),
-                        own.stream().mapToLong(Input::eventTimeMs).max().orElse(CatchUp.UNKNOWN));
+                        own.stream().mapToLong(Input::eventTimeMs).max().orElse(CaughtUpTimes.UNKNOWN));
                 stage.held()
-                        .onSent(idleness != null ? asOfMs : Math.min(asOfMs, Math.min(eventTimeMs, CatchUp.END - 1)));
+                        .onSent(
+                                idleness != null
+                                        ? asOfMs
+                                        : Math.min(asOfMs, Math.min(eventTimeMs, CaughtUpTimes.END - 1)));
             }
         }
         return true;
     }
 
     private @Nullable Idleness idleness(long asOfMs, long lastRecordMs) {
-        if (asOfMs == CatchUp.END) {
+        if (asOfMs == CaughtUpTimes.END) {
             return Idleness.END_OF_INPUT;
         }
         return asOfMs - lastRecordMs >= idleMs ? new Idleness(asOfMs, asOfMs - lastRecordMs) : null;

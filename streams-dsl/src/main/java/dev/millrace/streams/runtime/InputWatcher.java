@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.time.TimePolicy;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.process.progress.WatermarkTracker;
 import dev.millrace.streams.runtime.input.InputLimits;
 import dev.millrace.streams.runtime.input.InputStatus;
@@ -49,12 +49,12 @@ public final class InputWatcher implements AutoCloseable {
     private final Thread thread;
 
     // The watcher's thread only.
-    private final CatchUp idle;
+    private final CaughtUpTimes idle;
     private final WatermarkTracker watermarks;
     private boolean resultsWait;
     private boolean failing;
-    private @Nullable CatchUp loading;
-    private @Nullable CatchUp ending;
+    private @Nullable CaughtUpTimes loading;
+    private @Nullable CaughtUpTimes ending;
 
     // Guarded by this.
     private @Nullable CompletableFuture<Void> endOfInput;
@@ -86,10 +86,10 @@ public final class InputWatcher implements AutoCloseable {
         this.hasWatermarks = !engine.watermarkPlan.topics().isEmpty();
         this.requestCommits = requestCommits;
         this.thread = new Thread(this::run, engine.settings.applicationId() + "-input-watcher");
-        this.idle = new CatchUp(plan.flow());
+        this.idle = new CaughtUpTimes(plan.flow());
         this.watermarks = new WatermarkTracker(engine.watermarkPlan);
         this.resultsWait = engine.watermarkPlan.delaysResults();
-        this.loading = plan.loadsTables() ? new CatchUp(plan.tables()) : null;
+        this.loading = plan.loadsTables() ? new CaughtUpTimes(plan.tables()) : null;
         this.waitingSinceMs = engine.clock.nowMs();
     }
 
@@ -141,7 +141,7 @@ public final class InputWatcher implements AutoCloseable {
         long pauseMsMax = endOfInput != null ? ENDING_PAUSE_MS : resultsWait ? WATERMARK_PAUSE_MS : PAUSE_MS_MAX;
         TimeUnit.MILLISECONDS.timedWait(this, Math.max(PAUSE_MS_MIN, Math.min(pauseMs, pauseMsMax)));
         if (endOfInput != null && ending == null) {
-            ending = new CatchUp(plan.flow());
+            ending = new CaughtUpTimes(plan.flow());
         }
     }
 
@@ -176,15 +176,15 @@ public final class InputWatcher implements AutoCloseable {
             var reachable = new HashMap<>(ends);
             reachable.replaceAll((partition, end) -> Math.min(end, limits.of(partition)));
             loading.onOffsets(nowMs, committed, reachable);
-            if (loading.overallMs() != CatchUp.UNKNOWN) {
+            if (loading.overallMs() != CaughtUpTimes.UNKNOWN) {
                 LOG.info("Tables are loaded: application={}", engine.settings.applicationId());
                 loading = null;
             }
         }
         if (ending != null) {
-            ending.onOffsets(CatchUp.END, committed, ends);
+            ending.onOffsets(CaughtUpTimes.END, committed, ends);
             publish(ending.byPartition());
-            if (ending.overallMs() == CatchUp.END && progress.drained()) {
+            if (ending.overallMs() == CaughtUpTimes.END && progress.drained()) {
                 ending = null;
                 publish(Map.of());
                 takeEndOfInput().complete(null);

@@ -26,7 +26,7 @@ import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.OperatorChain;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.state.table.GlobalStore;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ final class DrivenApplication {
     }
 
     void endInput() {
-        closeWindows(CatchUp.END, lastRecordMs());
+        closeWindows(CaughtUpTimes.END, lastRecordMs());
         commitFor("endInput");
     }
 
@@ -218,7 +218,7 @@ final class DrivenApplication {
                 return; // The last round has moved no offset and no mark.
             }
             before = committed;
-            var catchUp = new CatchUp(inputs.flow());
+            var catchUp = new CaughtUpTimes(inputs.flow());
             catchUp.onOffsets(asOfMs, committed, ends);
             tasks().forEach(task ->
                     task.closeWindows(catchUp.byPartition(), requireNonNull(lastRecordMs.get(task)), () -> false));

@@ -8,7 +8,7 @@ import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Repartitioned;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +101,7 @@ class InputPlanTest {
         var ends = new HashMap<TopicPartition, Long>();
         tables.feeds().keySet().forEach(topic -> ends.put(new TopicPartition(topic, 0), 0L));
 
-        var loading = new CatchUp(tables);
+        var loading = new CaughtUpTimes(tables);
         loading.onOffsets(100, Map.of(), ends);
         assertThat(loading.overallMs()).isEqualTo(100);
     }

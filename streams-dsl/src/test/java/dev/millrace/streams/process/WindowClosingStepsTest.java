@@ -13,7 +13,7 @@ import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +96,7 @@ class WindowClosingStepsTest {
         int steps = 0;
         for (boolean done = false; !done && steps <= RECORDS; steps++) {
             int before = results.size();
-            done = task.closeWindows(Map.of(IN, ended ? CatchUp.END : 60_000), 0, () -> results.size() > before);
+            done = task.closeWindows(Map.of(IN, ended ? CaughtUpTimes.END : 60_000), 0, () -> results.size() > before);
             task.flush();
             assertThat(results.size() - before).isLessThanOrEqualTo(1);
         }

@@ -9,7 +9,7 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.TaskBlueprint;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import dev.millrace.streams.process.schedule.OrderedCommit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,7 +96,7 @@ final class CrashingTask implements RecordCollector {
     void endInput() {
         do {
             task.step(0, InputLag.NONE);
-            task.task().closeWindows(Map.of(INPUT, CatchUp.END), 0, () -> false);
+            task.task().closeWindows(Map.of(INPUT, CaughtUpTimes.END), 0, () -> false);
         } while (!tryCommit());
     }
 

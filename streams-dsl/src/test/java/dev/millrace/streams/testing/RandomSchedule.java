@@ -10,7 +10,7 @@ import dev.millrace.streams.plan.TopicFlow;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.TaskBlueprint;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -125,7 +125,7 @@ final class RandomSchedule {
         } while (members.stream().anyMatch(Member::hasInput));
     }
 
-    /** Drains the input, and closes windows as of a time of the wall clock or {@link CatchUp#END}, a few results in each transaction. */
+    /** Drains the input, and closes windows as of a time of the wall clock or {@link CaughtUpTimes#END}, a few results in each transaction. */
     void closeWindows(long asOfMs) {
         var before = new HashMap<TopicPartition, OffsetAndMetadata>();
         while (true) {
@@ -137,7 +137,7 @@ final class RandomSchedule {
                 return;
             }
             before = committed;
-            var catchUp = new CatchUp(flow);
+            var catchUp = new CaughtUpTimes(flow);
             catchUp.onOffsets(asOfMs, committed, ends);
             members.forEach(member -> closeWindows(member, catchUp.byPartition(), asOfMs));
         }

@@ -9,7 +9,7 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.SessionWindows;
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.process.RecordCollector;
-import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.CaughtUpTimes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ class TableCompositionsTest {
         for (int timeMs = 0; timeMs < 100; timeMs++) {
             schedule.append("in", 0, Utils.utf8("a"), Utils.utf8("x"), timeMs);
         }
-        schedule.closeWindows(CatchUp.END);
+        schedule.closeWindows(CaughtUpTimes.END);
         assertThat(schedule.read("joined")).hasSize(100);
     }
 
@@ -88,7 +88,7 @@ class TableCompositionsTest {
         for (int round = 1; round <= (timed ? ROUNDS / 2 : ROUNDS); round++) {
             write(graph, schedule, round * ROUND_MS, timed ? RandomWindows.GRACE.toMillis() : 100, random);
             if (timed) {
-                schedule.closeWindows(random.nextBoolean() ? CatchUp.END : (round + 1) * ROUND_MS - 1);
+                schedule.closeWindows(random.nextBoolean() ? CaughtUpTimes.END : (round + 1) * ROUND_MS - 1);
             } else {
                 schedule.drain();
             }

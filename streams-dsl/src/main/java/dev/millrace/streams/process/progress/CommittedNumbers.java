@@ -164,7 +164,7 @@ public final class CommittedNumbers {
             if (hasPositive(CommittedLong.DEFERRED_TAG)) {
                 values.put(
                         String.valueOf(CommittedLong.DEFERRED_TAG),
-                        1L); // CatchUp searches the unpacked names for the tag.
+                        1L); // CaughtUpTimes searches the unpacked names for the tag.
             }
         }
         while (overflow != Overflow.PACK && values.size() > NUMBERS_MAX) {

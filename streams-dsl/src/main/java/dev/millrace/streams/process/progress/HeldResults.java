@@ -17,7 +17,7 @@ public final class HeldResults {
 
     /** @param feedsTopic whether the application reads the results again; if not, only the end of the input is worth a commit */
     public HeldResults(String operator, CommittedNumbers numbers, boolean feedsTopic) {
-        this.markMs = numbers.open(operator, TAG, CatchUp.UNKNOWN);
+        this.markMs = numbers.open(operator, TAG, CaughtUpTimes.UNKNOWN);
         this.feedsTopic = feedsTopic;
     }
 
@@ -27,15 +27,15 @@ public final class HeldResults {
     }
 
     public void onSent(long timeMs) {
-        if ((feedsTopic || timeMs == CatchUp.END) && timeMs > markMs.get()) {
+        if ((feedsTopic || timeMs == CaughtUpTimes.END) && timeMs > markMs.get()) {
             markMs.set(timeMs);
         }
     }
 
     /** Takes back the end of the input, since a record has come. */
     public void onRecords() {
-        if (markMs.get() == CatchUp.END) {
-            markMs.set(CatchUp.UNKNOWN);
+        if (markMs.get() == CaughtUpTimes.END) {
+            markMs.set(CaughtUpTimes.UNKNOWN);
         }
     }
 }

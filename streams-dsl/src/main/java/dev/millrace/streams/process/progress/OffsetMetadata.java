@@ -75,7 +75,7 @@ public final class OffsetMetadata {
 
     /** Returns whether the task has yet to send results of the records before this offset: at the end of its step, or as deferred work. */
     public static boolean holdsResults(OffsetAndMetadata committed) {
-        return awaitsPosition(committed) || CatchUp.hasDeferredWork(committed);
+        return awaitsPosition(committed) || CaughtUpTimes.hasDeferredWork(committed);
     }
 
     static Map<String, Long> numbers(@Nullable OffsetAndMetadata committed) {

@@ -35,7 +35,7 @@ public final class QueryClock {
                 .filter(ownMs -> ownMs >= 0)
                 .toList();
         return !timesMs.isEmpty()
-                && (Collections.min(timesMs) < timeMs || committed.stream().anyMatch(CatchUp::hasDeferredWork));
+                && (Collections.min(timesMs) < timeMs || committed.stream().anyMatch(CaughtUpTimes::hasDeferredWork));
     }
 
     public void setFiniteInput(boolean finite) {

@@ -7,7 +7,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The latest findings of the {@link dev.millrace.streams.runtime.InputWatcher}.
  *
- * @param caughtUpMs see {@link dev.millrace.streams.process.progress.CatchUp}; empty unless windows close by it
+ * @param caughtUpMs see {@link dev.millrace.streams.process.progress.CaughtUpTimes}; empty unless windows close by it
  * @param watermarks see {@link dev.millrace.streams.process.progress.WatermarkTracker}
  * @param tablesLoading whether the tables that go first have yet to catch up with the start of this instance
  * @param finite whether the end of the input is declared or expected

@@ -22,7 +22,7 @@ class CommittedNumbersTest {
                 'o', random.longs(VIEWS, 0, 2).toArray(),
                 '!',
                         random.longs(VIEWS)
-                                .map(any -> any < 0 ? CatchUp.UNKNOWN : CatchUp.END)
+                                .map(any -> any < 0 ? CaughtUpTimes.UNKNOWN : CaughtUpTimes.END)
                                 .toArray(),
                 'c',
                         random.longs(VIEWS)

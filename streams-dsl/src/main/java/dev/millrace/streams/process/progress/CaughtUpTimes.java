@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operator that holds results back limits the time downstream to its {@link HeldResults mark}.
  */
-public final class CatchUp {
+public final class CaughtUpTimes {
 
     public static final long UNKNOWN = -1;
 
@@ -40,7 +40,7 @@ public final class CatchUp {
     /** The offset at which a partition will be caught up as of a time. */
     private record Target(long asOfMs, long offset) {}
 
-    public CatchUp(TopicFlow flow) {
+    public CaughtUpTimes(TopicFlow flow) {
         this.flow = flow;
     }
 

@@ -1,7 +1,7 @@
 package dev.millrace.streams.process.progress;
 
-import static dev.millrace.streams.process.progress.CatchUp.END;
-import static dev.millrace.streams.process.progress.CatchUp.UNKNOWN;
+import static dev.millrace.streams.process.progress.CaughtUpTimes.END;
+import static dev.millrace.streams.process.progress.CaughtUpTimes.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.operator.CommittedLong;
@@ -21,7 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-class CatchUpTest {
+class CaughtUpTimesTest {
 
     private static final TopicPartition IN = new TopicPartition("in", 0);
     private static final TopicPartition BUSY = new TopicPartition("mid", 0);
@@ -31,11 +31,11 @@ class CatchUpTest {
     private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>(Map.of(IN, 0L, BUSY, 0L, QUIET, 0L));
 
-    private static CatchUp twoLevels(Set<Holder> holders) {
+    private static CaughtUpTimes twoLevels(Set<Holder> holders) {
         var feeds = new LinkedHashMap<String, Feed>();
         feeds.put("in", new Feed(Set.of(), Set.of()));
         feeds.put("mid", new Feed(Set.of("in"), holders));
-        return new CatchUp(new TopicFlow(feeds, holders));
+        return new CaughtUpTimes(new TopicFlow(feeds, holders));
     }
 
     private void at(TopicPartition partition, long offset, long end) {
@@ -49,7 +49,7 @@ class CatchUpTest {
         committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
     }
 
-    private long quietAsOf(CatchUp catchUp, long nowMs) {
+    private long quietAsOf(CaughtUpTimes catchUp, long nowMs) {
         catchUp.onOffsets(nowMs, committed, ends);
         return catchUp.byPartition().getOrDefault(QUIET, UNKNOWN);
     }
@@ -62,7 +62,7 @@ class CatchUpTest {
 
     @Test
     void a_quiet_partition_follows_a_busy_one_upstream_that_always_lags() {
-        CatchUp catchUp = twoLevels(Set.of());
+        CaughtUpTimes catchUp = twoLevels(Set.of());
         for (long step = 1; step <= 5; step++) {
             at(IN, 10 * (step - 1), 10 * step);
             at(BUSY, 0, step);
@@ -72,7 +72,7 @@ class CatchUpTest {
 
     @Test
     void time_stands_still_below_a_task_that_commits_nothing() {
-        CatchUp catchUp = twoLevels(Set.of());
+        CaughtUpTimes catchUp = twoLevels(Set.of());
         quietAsOf(catchUp, 100);
         at(IN, 0, 1);
         quietAsOf(catchUp, 200);
@@ -81,7 +81,7 @@ class CatchUpTest {
 
     @Test
     void held_results_upstream_limit_the_time_to_their_mark() {
-        CatchUp catchUp = twoLevels(Set.of(WINDOWS));
+        CaughtUpTimes catchUp = twoLevels(Set.of(WINDOWS));
         assertThat(quietAsOf(catchUp, 100)).isEqualTo(UNKNOWN);
         mark(70);
         assertThat(quietAsOf(catchUp, 200)).isEqualTo(70);
@@ -89,7 +89,7 @@ class CatchUpTest {
 
     @Test
     void the_end_passes_downstream_when_the_held_results_are_processed() {
-        CatchUp catchUp = twoLevels(Set.of(WINDOWS));
+        CaughtUpTimes catchUp = twoLevels(Set.of(WINDOWS));
         mark(END);
         at(QUIET, 0, 3);
         assertThat(quietAsOf(catchUp, END)).isEqualTo(UNKNOWN);
@@ -101,7 +101,7 @@ class CatchUpTest {
 
     @Test
     void time_stands_still_below_a_task_with_deferred_work() {
-        CatchUp catchUp = twoLevels(Set.of());
+        CaughtUpTimes catchUp = twoLevels(Set.of());
         var numbers = new CommittedNumbers(List.of(), CommittedNumbers.Overflow.REFUSE);
         CommittedLong deferred = numbers.open("subscriptions", CommittedLong.DEFERRED_TAG, 1);
         committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
@@ -122,7 +122,7 @@ class CatchUpTest {
             logs.put(new TopicPartition("" + level, 0), new ArrayList<>());
             logs.put(new TopicPartition("" + level, 1), new ArrayList<>());
         }
-        var catchUp = new CatchUp(new TopicFlow(feeds, Set.of()));
+        var catchUp = new CaughtUpTimes(new TopicFlow(feeds, Set.of()));
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         var partitions = List.copyOf(logs.keySet());
         long checkMs = 0;
