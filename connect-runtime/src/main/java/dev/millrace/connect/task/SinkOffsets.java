@@ -33,6 +33,7 @@ final class SinkOffsets {
     private final ConnectorLedger ledger;
     private final WholeTransactions whole;
     private final FilteredDeletes deletes;
+    private final boolean isTableSink;
 
     private final Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
     private final Map<TopicPartition, OffsetAndMetadata> delivered = new HashMap<>();
@@ -52,13 +53,16 @@ final class SinkOffsets {
     private boolean failing;
     private volatile boolean abandoned;
 
+    /** @param isTableSink whether the task implements the contract for tables */
     SinkOffsets(
             TaskId id,
             Consumer<byte[], byte[]> consumer,
             DeadOffsets dead,
             ConnectorLedger ledger,
             WholeTransactions whole,
-            FilteredDeletes deletes) {
+            FilteredDeletes deletes,
+            boolean isTableSink) {
+        this.isTableSink = isTableSink;
         this.deletes = deletes;
         this.whole = whole;
         this.dead = dead;
@@ -303,11 +307,11 @@ final class SinkOffsets {
     }
 
     /**
-     * Our sinks start at their last written record, to recognize their topic. That record may have expired, and would count as lost if the
-     * group went back to it.
+     * A sink for tables may start at its last written record, to recognize its topic. That record may have expired, and would count as lost if
+     * the group went back to it. Any other plugin gets the commit that it asks for, as on Kafka Connect.
      */
     private boolean rereadsLastRecord(TopicPartition partition, long offset) {
-        return offset == accepted.confirmedEnd(partition) - 1 && offset < committed(partition);
+        return isTableSink && offset == accepted.confirmedEnd(partition) - 1 && offset < committed(partition);
     }
 
     private void noteCommitted(TopicPartition partition, OffsetAndMetadata offset) {

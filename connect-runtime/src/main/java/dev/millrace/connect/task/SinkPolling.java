@@ -5,6 +5,7 @@ import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.whole.SinkSteps;
 import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.consumer.FetchedBlock;
+import dev.millrace.rows.contract.TableSinkTask;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -81,7 +82,13 @@ final class SinkPolling implements SinkSteps.Host {
         var deletes = new FilteredDeletes(ports, record -> filter.apply(converters.fromBroker(record)), clock);
         DeadOffsets dead = new DeadOffsets();
         this.offsets = new SinkOffsets(
-                settings.id(), consumer, dead, settings.counters().ledger(), whole, deletes);
+                settings.id(),
+                consumer,
+                dead,
+                settings.counters().ledger(),
+                whole,
+                deletes,
+                settings.task() instanceof TableSinkTask);
         this.reset = new SinkOffsetReset(consumer, offsets, settings.offsetReset(), clock);
         this.context = new SinkContext(
                 settings,

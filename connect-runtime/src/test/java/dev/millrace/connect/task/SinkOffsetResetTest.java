@@ -108,6 +108,19 @@ class SinkOffsetResetTest {
         assertThat(consumer.committed(Set.of(IN)).get(IN).offset()).isEqualTo(5);
     }
 
+    @Test
+    void a_plugin_without_the_contract_for_tables_can_commit_its_last_record_again() {
+        restartAfterRecordAt3();
+        SinkOffsets plain = newOffsets(false);
+        plain.restore(Set.of(IN), null);
+        plain.add(Map.of(IN, 5L));
+        plain.seek(IN, 3);
+
+        plain.commitNow(plain.delivered(Set.of(IN)));
+
+        assertThat(consumer.committed(Set.of(IN)).get(IN).offset()).isEqualTo(3);
+    }
+
     private void restartAfterRecordAt3() {
         var before = newOffsets();
         var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
@@ -166,12 +179,17 @@ class SinkOffsetResetTest {
     }
 
     private SinkOffsets newOffsets() {
+        return newOffsets(true);
+    }
+
+    private SinkOffsets newOffsets(boolean isTableSink) {
         return new SinkOffsets(
                 new TaskId("sink", 0),
                 consumer,
                 new DeadOffsets(),
                 new ConnectorLedger(),
                 whole,
-                MirrorSinkTaskTest.withoutFilter(consumer));
+                MirrorSinkTaskTest.withoutFilter(consumer),
+                isTableSink);
     }
 }

@@ -32,7 +32,8 @@ class SinkOffsetsTest {
             dead,
             new ConnectorLedger(),
             whole,
-            MirrorSinkTaskTest.withoutFilter(consumer));
+            MirrorSinkTaskTest.withoutFilter(consumer),
+            false);
 
     @BeforeEach
     void giveUpRecord() {
