@@ -107,7 +107,7 @@ public final class ConnectorsResource {
 
     /** A worker that shows secrets does so to administrators only. */
     private ConfigSecrets secretsFor(Caller caller) {
-        ConfigSecrets secrets = ConfigSecrets.of(worker);
+        ConfigSecrets secrets = worker.configSecrets();
         return caller.has(HttpRole.ADMINISTER) ? secrets : secrets.alwaysMasking();
     }
 

@@ -1,6 +1,5 @@
 package dev.millrace.connect.rest;
 
-import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import java.util.Collection;
@@ -38,7 +37,7 @@ record ExtensionClusterState(ConnectWorker worker) implements ConnectClusterStat
 
     @Override
     public Map<String, String> connectorConfig(String name) {
-        return ConfigSecrets.of(worker).shown(worker.config(name));
+        return worker.configSecrets().shown(worker.config(name));
     }
 
     @Override

@@ -18,7 +18,7 @@ record ConfigChanges(ConnectWorker connect) {
     ConnectorInfo create(String name, Map<String, String> connectorConfig, @Nullable TargetState initial) {
         Map<String, String> stored = toStore(name, connectorConfig);
         connect.execute(new PlanCommand.CreateConnector(name, stored, initial));
-        ConfigSecrets.of(connect).warnIfReadable(stored);
+        connect.configSecrets().warnIfReadable(stored);
         return connect.connector(name);
     }
 
@@ -29,7 +29,7 @@ record ConfigChanges(ConnectWorker connect) {
             mirrors.before(name, stored);
             connect.execute(new PlanCommand.PutConnector(name, stored));
         }
-        ConfigSecrets.of(connect).warnIfReadable(stored);
+        connect.configSecrets().warnIfReadable(stored);
         return new ConnectWorker.Put(created, connect.connector(name));
     }
 
@@ -61,14 +61,14 @@ record ConfigChanges(ConnectWorker connect) {
         Map<String, String> complete = withStoredSecrets(named(name, connectorConfig));
         ConfigValidator.requireValid(name, connect.worker().validator().validate(complete));
 
-        return ConfigSecrets.of(connect).toStore(complete);
+        return connect.configSecrets().toStore(complete);
     }
 
     private Map<String, String> withStoredSecrets(Map<String, String> connectorConfig) {
         String name = connectorConfig.get(ConnectorDefinition.NAME);
         ConnectorPlan stored =
                 name == null ? null : connect.worker().storage().plan().image().connector(name);
-        return ConfigSecrets.of(connect).withStoredValues(connectorConfig, stored == null ? null : stored.config());
+        return connect.configSecrets().withStoredValues(connectorConfig, stored == null ? null : stored.config());
     }
 
     private static Map<String, String> named(String name, Map<String, String> connectorConfig) {

@@ -45,11 +45,6 @@ public final class ConfigSecrets {
         this.masking = masking;
     }
 
-    /** Returns the conversions of a started worker. */
-    public static ConfigSecrets of(ConnectWorker worker) {
-        return worker.worker().secrets().configs();
-    }
-
     /** Returns conversions whose responses hide secrets, whatever the worker's setting is. */
     public ConfigSecrets alwaysMasking() {
         return new ConfigSecrets(passwords, encrypted, true);

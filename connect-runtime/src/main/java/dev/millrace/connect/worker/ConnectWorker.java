@@ -147,6 +147,11 @@ public final class ConnectWorker implements AutoCloseable {
         return worker;
     }
 
+    /** Returns the conversions of secrets in configs, once the worker is started. */
+    public ConfigSecrets configSecrets() {
+        return worker().secrets().configs();
+    }
+
     public WorkerHealth health() {
         RunningWorker worker = running;
         if (worker == null) {

@@ -76,7 +76,7 @@ public final class Deployments {
         Function<InventoryStore, ApplyReport> rollout = store -> {
             Inventory inventory = store.inventory();
             ConnectorPlan plan = plan(inventory, name);
-            ConfigSecrets secrets = ConfigSecrets.of(worker);
+            ConfigSecrets secrets = worker.configSecrets();
             var wanted = new ApplyRequest.Wanted(
                     name,
                     secrets.revealed(secrets.withStoredValues(config, plan.config())),

@@ -4,7 +4,6 @@ import dev.millrace.connect.deploy.history.ConfigForms;
 import dev.millrace.connect.deploy.history.History;
 import dev.millrace.connect.deploy.history.Inventory;
 import dev.millrace.connect.plan.PlanCommand;
-import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.PlanStore;
@@ -32,7 +31,7 @@ final class InventoryStore implements AutoCloseable {
     /** @param withHistory false for a history that is empty, and drops its changes */
     InventoryStore(ConnectWorker worker, boolean withHistory) {
         this.worker = worker;
-        this.forms = new WorkerForms(ConfigSecrets.of(worker));
+        this.forms = new WorkerForms(worker.configSecrets());
         this.topic = withHistory ? new HistoryTopic(worker) : null;
     }
 

@@ -14,7 +14,6 @@ import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
-import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.MirrorRelease;
@@ -173,7 +172,7 @@ final class WorkerCluster implements ConnectCluster {
             if (step.writesConfig()
                     && step.after() != null
                     && result.outcome(step.connector()) == Change.Outcome.APPLIED) {
-                ConfigSecrets.of(worker)
+                worker.configSecrets()
                         .warnIfReadable(store.forms().toStore(step.after().config()));
             }
         }

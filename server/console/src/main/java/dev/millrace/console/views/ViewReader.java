@@ -52,7 +52,7 @@ record ViewReader(ConnectWorker worker) {
     }
 
     private List<ConnectorPlan> connectorsOf(Pipeline.View view) {
-        ConfigSecrets secrets = ConfigSecrets.of(worker);
+        ConfigSecrets secrets = worker.configSecrets();
         return worker.worker().storage().plan().image().connectors().values().stream()
                 .filter(plan -> view.sharesDatabaseWith(
                         secrets.revealed(Map.of(URL, plan.config().getOrDefault(URL, "")))))

@@ -2,7 +2,6 @@ package dev.millrace.operations.connectors;
 
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.rest.ConnectorRecords;
-import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
@@ -83,7 +82,7 @@ public final class ConnectorViews {
         return new ConnectorDetails(
                 row(shown, deployments),
                 worker.targetState(name),
-                ConfigSecrets.of(worker).masked(config),
+                worker.configSecrets().masked(config),
                 parts,
                 Failure.in(shown.status(), details),
                 PastFailure.in(parts),

@@ -1,6 +1,5 @@
 package dev.millrace.operations.connectors;
 
-import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
@@ -55,7 +54,7 @@ public final class Previews {
 
     private static Map<String, String> withStoredSecrets(ConnectWorker worker, Map<String, String> config) {
         String name = config.getOrDefault(ConnectorDefinition.NAME, "");
-        return ConfigSecrets.of(worker)
+        return worker.configSecrets()
                 .withStoredValues(config, worker.connectors().contains(name) ? worker.config(name) : null);
     }
 

@@ -51,6 +51,9 @@ public final class Database implements AutoCloseable {
         T run() throws SQLException;
     }
 
+    /** The start of messages for failures that are not a record's fault. */
+    public static final String FAILED = "the database failed: ";
+
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     /** Keeps the tasks of this worker from writing to a database while one defines a table there, where the database does not. */

@@ -12,12 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** The records and rows that are gathered to be sent together, singly or in blocks. Task's thread only. */
 final class Chunk {
 
-    /** Larger chunks save the database little, and each collection of the young generation copies their rows. */
-    static final int ROWS_MAX = 6_000;
-
-    /** Rows in columns are few objects, so more of them can share the cost of a request. */
-    static final int COLUMNAR_ROWS_MAX = 16_000;
-
     private sealed interface Part {
         List<SinkRecord> records();
     }
@@ -99,10 +93,6 @@ final class Chunk {
         return hasDeletes;
     }
 
-    List<List<SinkRecord>> batches() {
-        return parts.stream().map(Part::records).toList();
-    }
-
     /** Returns the items of a chunk without blocks. */
     List<Item> items() {
         List<Item> items = new ArrayList<>(size);
@@ -110,14 +100,14 @@ final class Chunk {
         return items;
     }
 
-    /** Returns the records whose offsets decide how far the sink has come: all single ones, and the last of each block. */
-    List<SinkRecord> ends() {
+    /** Prepares to move the stored offsets past all records. Of a block, only the last record counts for that. */
+    Partitions.Move moveIn(Partitions partitions) {
         List<SinkRecord> ends = new ArrayList<>();
         for (Part part : parts) {
             List<SinkRecord> records = part.records();
             ends.addAll(part instanceof Block ? List.of(records.get(records.size() - 1)) : records);
         }
-        return ends;
+        return partitions.movePast(ends, parts.stream().map(Part::records).toList());
     }
 
     void addKeysTo(KeyChanges keys) {

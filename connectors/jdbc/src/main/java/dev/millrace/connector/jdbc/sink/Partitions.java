@@ -307,11 +307,13 @@ final class Partitions {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
     }
 
-    /** Prepares to move the marks past a chunk, none of whose records was left waiting before. */
-    Move movePast(Chunk chunk) {
-        return offsets == null
-                ? new Move(List.of(), List.of(), null)
-                : new Move(chunk.ends(), List.of(), chunk.batches());
+    /**
+     * Prepares to move the marks past batches, none of whose records was left waiting before.
+     *
+     * @param ends the last record of each partition, and perhaps others
+     */
+    Move movePast(List<SinkRecord> ends, List<List<SinkRecord>> batches) {
+        return offsets == null ? new Move(List.of(), List.of(), null) : new Move(ends, List.of(), batches);
     }
 
     /** Notes in a transaction that waiting records are done. Any task of the connector may do that. */

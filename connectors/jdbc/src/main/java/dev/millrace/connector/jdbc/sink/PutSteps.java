@@ -61,7 +61,7 @@ final class PutSteps {
         if (rows == null || hasFailed) {
             return false;
         }
-        long nowMs = parts.host().clockMs().getAsLong();
+        long nowMs = parts.clockMs().getAsLong();
         gatheredSinceMs = writer.isEmpty() ? nowMs : gatheredSinceMs;
         batches.add(batch);
         writer.add(rows);

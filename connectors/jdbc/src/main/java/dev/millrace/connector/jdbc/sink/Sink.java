@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
-import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.Contact;
@@ -55,9 +54,6 @@ public final class Sink implements TableWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
 
-    /** The start of messages for failures that are not a record's fault. */
-    private static final String FAILED = "the database failed: ";
-
     /** Limits how long lost commits go unnoticed in partitions that get no records. */
     private static final long CHECK_INTERVAL_MS = 5_000;
 
@@ -95,19 +91,20 @@ public final class Sink implements TableWriter {
     private Sink(JdbcSinkConfig config, SinkTaskContext context, Host host, Database database) {
         SinkOffsets stored = config.exactlyOnce() ? new SinkOffsets(database, config) : null;
         if (stored != null) {
-            database.attempt(FAILED, stored::createTable);
+            database.attempt(Database.FAILED, stored::createTable);
         }
         this.config = config;
         this.context = context;
         this.clockMs = host.clockMs();
         this.database = database;
         this.offsets = stored;
-        this.described = describedTables(config, database, stored);
+        this.described = SinkParts.describedTables(config, database, stored);
         Set<String> mirrored = TableSinkContext.of(context).requestWholeTransactions();
         // A mirror's table follows its source to a narrower type, which earlier versions may not fit.
         Tables tables =
                 new Tables(database, config.tableRules(), described, config.keepsHistory() ? Set.of() : mirrored);
-        this.parts = SinkParts.of(database, config, host, tables, stored, new BadRecords(context, config));
+        this.parts = SinkParts.of(
+                database, config, clockMs, host.heldBytesMax(), tables, stored, new BadRecords(context, config));
         this.waiting = parts.waiting();
         this.partitions = parts.partitions();
         this.writer = new StepWriter(parts);
@@ -130,19 +127,6 @@ public final class Sink implements TableWriter {
                 && TableSinkContext.of(context).steppedTopics().contains(topic);
     }
 
-    static DescribedTables describedTables(JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {
-        SinkOffsets offsets = config.usesDescriptions() ? stored : null;
-        TableNotes notes = new TableNotes(database, offsets == null ? null : offsets.notesStore(), config.connector());
-        Set<String> begun = new HashSet<>();
-        if (offsets != null) {
-            database.attempt(FAILED, () -> {
-                offsets.read().keySet().forEach(partition -> begun.add(partition.topic()));
-                notes.reload();
-            });
-        }
-        return new DescribedTables(database, notes, config.descriptionRules(), begun);
-    }
-
     /**
      * Connects to the database.
      *
@@ -163,7 +147,7 @@ public final class Sink implements TableWriter {
         if (config.exactlyOnce()) {
             try (Database database = Database.connect(config.connection())) {
                 SinkOffsets stored = new SinkOffsets(database, config);
-                database.attempt(FAILED, () -> {
+                database.attempt(Database.FAILED, () -> {
                     stored.createTable();
                     stored.alter(offsets);
                     KeyLogs logs = stored.keyLogs();
@@ -186,7 +170,7 @@ public final class Sink implements TableWriter {
         Map<String, String> topicIds = offsets == null ? Map.of() : worker.topicIdsOf(assigned);
         Set<String> topics = assigned.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         ownTopics.addAll(topicsOfFirst(assigned));
-        database.attempt(FAILED, () -> {
+        database.attempt(Database.FAILED, () -> {
             if (offsets != null) {
                 if (config.keepsHistory()) {
                     offsets.rewindNewTopics(assigned, topicIds);
@@ -353,7 +337,7 @@ public final class Sink implements TableWriter {
                 throw e;
             }
             if (!database.waitsForFile(e)) {
-                database.contact().onRetry(this, FAILED + database.explain(e));
+                database.contact().onRetry(this, Database.FAILED + database.explain(e));
             }
         }
         checkedMs = clockMs.getAsLong();
@@ -363,7 +347,7 @@ public final class Sink implements TableWriter {
         Text table = Objects.requireNonNullElse(
                 parts.rows().takeFailedTable(), parts.transactions().takeFailedTable());
         if (!database.isTransient(failure) && !hadLostOffsetsTable()) {
-            throw database.failed(Text.of(FAILED, table), failure);
+            throw database.failed(Text.of(Database.FAILED, table), failure);
         }
         int retries = config.maxRetries();
         if (!database.waitsForFile(failure) && ++failures > retries) {

@@ -5,9 +5,14 @@ import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
@@ -21,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 record SinkParts(
         Database database,
         JdbcSinkConfig config,
-        Sink.Host host,
+        LongSupplier clockMs,
+        long heldBytesMax,
         RowPreparer rows,
         Transactions transactions,
         NetChanges net,
@@ -35,12 +41,13 @@ record SinkParts(
     static SinkParts of(
             Database database,
             JdbcSinkConfig config,
-            Sink.Host host,
+            LongSupplier clockMs,
+            long heldBytesMax,
             Tables tables,
             @Nullable SinkOffsets offsets,
             BadRecords badRecords) {
-        var waiting = new WaitingRows(
-                config.identity(), new ForeignKeys(database), config.patience(), host.heldBytesMax(), host.clockMs());
+        var waiting =
+                new WaitingRows(config.identity(), new ForeignKeys(database), config.patience(), heldBytesMax, clockMs);
         var partitions = new Partitions(config, offsets, waiting, tables);
         var maker = new RowMaker(config.rowRules(), tables, config.dialect().types());
         Histories histories = config.keepsHistory()
@@ -51,7 +58,8 @@ record SinkParts(
         return new SinkParts(
                 database,
                 config,
-                host,
+                clockMs,
+                heldBytesMax,
                 new RowPreparer(database, tables, maker, net, waiting, replacement, histories),
                 new Transactions(database, config.batchSize(), histories),
                 net,
@@ -61,6 +69,20 @@ record SinkParts(
                 new CascadeGuard(database, net, badRecords, config),
                 replacement,
                 histories);
+    }
+
+    /** Returns the tables that the sink has made, by their notes beside the stored offsets. */
+    static DescribedTables describedTables(JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {
+        SinkOffsets offsets = config.usesDescriptions() ? stored : null;
+        TableNotes notes = new TableNotes(database, offsets == null ? null : offsets.notesStore(), config.connector());
+        Set<String> begun = new HashSet<>();
+        if (offsets != null) {
+            database.attempt(Database.FAILED, () -> {
+                offsets.read().keySet().forEach(partition -> begun.add(partition.topic()));
+                notes.reload();
+            });
+        }
+        return new DescribedTables(database, notes, config.descriptionRules(), begun);
     }
 
     /** Handles a single row that the database refuses: its table changes so that it fits, or else it goes to the {@link BadRecords}. */

@@ -213,7 +213,7 @@ final class StepAttempts {
     /** Returns the end of an attempt in which a key refuses a row that other topics or sinks may make valid. */
     RuntimeException awaitParents() {
         if (isAtPosition()) {
-            long nowMs = parts.host().clockMs().getAsLong();
+            long nowMs = parts.clockMs().getAsLong();
             parentsDueMs = parentsDueMs == null ? nowMs + PARENTS_MS_MAX : parentsDueMs;
             if (nowMs < parentsDueMs) {
                 return new RetriableException("a row waits for its parent");

@@ -46,7 +46,7 @@ final class StepWriter {
         this.config = parts.config();
         this.replacement = parts.replacement();
         this.histories = parts.histories();
-        this.heldBytesMax = parts.host().heldBytesMax();
+        this.heldBytesMax = parts.heldBytesMax();
     }
 
     /** Returns whether the present step has neither rows nor a transaction. */
@@ -114,7 +114,7 @@ final class StepWriter {
 
     private void start(Chunk taken, List<SinkRow> rows, Transactions.Scope scope, Consumer<Partitions.Move> onDone) {
         await();
-        Partitions.Move move = parts.partitions().movePast(taken);
+        Partitions.Move move = taken.moveIn(parts.partitions());
         BooleanSupplier isAccepted = parts.transactions().start(move.storeWith(taken::addKeysTo), rows, scope);
         running = () -> {
             requireAccepted(isAccepted.getAsBoolean());
@@ -159,7 +159,7 @@ final class StepWriter {
         if (transaction != null || replacement.isActive() || (histories != null && histories.renews())) {
             start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
         } else if (!taken.isEmpty()) {
-            Partitions.Move move = parts.partitions().movePast(taken);
+            Partitions.Move move = taken.moveIn(parts.partitions());
             requireAccepted(commit(move, taken, rows, parts.net().hasDeferrableKeys()) == null);
         }
     }
@@ -183,7 +183,7 @@ final class StepWriter {
     LongTransaction transaction() {
         if (transaction == null) {
             transaction = parts.database().begin();
-            pingMs = parts.host().clockMs().getAsLong();
+            pingMs = parts.clockMs().getAsLong();
             String deferral = config.dialect().deferChecks();
             if (deferral != null) {
                 transaction.start(handle -> handle.execute(deferral), false).await();
@@ -198,7 +198,7 @@ final class StepWriter {
 
     /** Keeps the database from taking the open transaction for that of a lost worker. */
     void keepAlive() {
-        long nowMs = parts.host().clockMs().getAsLong();
+        long nowMs = parts.clockMs().getAsLong();
         if (transaction != null && config.idleTimeoutMs() > 0 && nowMs - pingMs >= config.idleTimeoutMs() / 4) {
             pingMs = nowMs;
             await();

@@ -65,7 +65,8 @@ public final class TargetCheck {
 
     static DescribedTables described(JdbcSinkConfig config, Database database) {
         SinkOffsets offsets = new SinkOffsets(database, config);
-        return Sink.describedTables(config, database, config.exactlyOnce() && offsets.findTable() ? offsets : null);
+        return SinkParts.describedTables(
+                config, database, config.exactlyOnce() && offsets.findTable() ? offsets : null);
     }
 
     static Optional<RetiredRows> retired(JdbcSinkConfig config, Database database) {

@@ -61,9 +61,9 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
         TableName name = rivals.get(0).name();
         String prefix = config.topics.prefix();
         List<String> written = offsets instanceof MirrorOffsetReader ofMirror ? ofMirror.writtenTopics() : List.of();
-        Stream<String> logged = Stream.ofNullable(offsets.offset(MirroredTables.PARTITION))
+        Stream<String> logged = Stream.ofNullable(offsets.offset(OffsetFormat.MIRRORED_TABLES))
                 .flatMap(listed -> Stream.of(
-                        String.valueOf(listed.get(MirroredTables.TOPICS)).split(",")));
+                        String.valueOf(listed.get(OffsetFormat.TOPICS)).split(",")));
         return Stream.concat(logged, written.stream())
                 .filter(topic -> topic.equalsIgnoreCase(prefix + name.table()))
                 .map(topic -> topic.substring(prefix.length()))
@@ -97,7 +97,7 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
 
     /** A mirror of a log has stored a hash of each table's name. For others, the numbers that the database gives its tables decide. */
     private QualifiedName oldest(List<QualifiedName> tables) {
-        Map<String, Object> listed = Objects.requireNonNullElse(offsets.offset(MirroredTables.PARTITION), Map.of());
+        Map<String, Object> listed = Objects.requireNonNullElse(offsets.offset(OffsetFormat.MIRRORED_TABLES), Map.of());
         List<String> hashes = OffsetFormat.split(listed.get("names"));
         return tables.stream()
                 .filter(table ->

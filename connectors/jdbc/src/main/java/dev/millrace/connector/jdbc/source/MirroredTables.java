@@ -31,11 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the tables of a mirror that follows a log in step with the catalog, and stores their states. Log's thread only. */
 final class MirroredTables {
 
-    /** Lists the topics. The state of any other is void, since its changes were left out. */
-    static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
-
-    static final String TOPICS = "topics";
-
     /** Tables up to this size keep the order of their names. */
     private static final long SMALL_ROWS = 10_000;
 
@@ -129,7 +124,7 @@ final class MirroredTables {
             return false;
         }
         var inheritance = new Inheritance(config, relations);
-        if (isFirst && out.offset(PARTITION).isEmpty()) {
+        if (isFirst && out.offset(OffsetFormat.MIRRORED_TABLES).isEmpty()) {
             config.tables.requireMatches(inheritance.found());
         }
         definitions.onSearch(inheritance);
@@ -147,7 +142,7 @@ final class MirroredTables {
     private Map<TableName, MirroredTable> describe(Inheritance inheritance) throws SQLException {
         Map<TableName, TableVersion> present = log.versions();
 
-        Set<String> stored = stored(TOPICS);
+        Set<String> stored = stored(OffsetFormat.TOPICS);
         relations.database().contact().onSuccess(this);
         List<SourceRelation> selected = tableTopics.of(inheritance);
         selectedTopics = selected.stream().map(source -> source.topic().name()).collect(Collectors.toSet());
@@ -228,7 +223,7 @@ final class MirroredTables {
     }
 
     private Set<String> stored(String field) {
-        return out.offset(PARTITION).get(field) instanceof String list && !list.isEmpty()
+        return out.offset(OffsetFormat.MIRRORED_TABLES).get(field) instanceof String list && !list.isEmpty()
                 ? new TreeSet<>(List.of(list.split(",", -1)))
                 : new TreeSet<>();
     }
@@ -236,7 +231,7 @@ final class MirroredTables {
     /** Has the log follow the present tables, stores their states, and tells the user of those that it can't follow. */
     void follow() throws SQLException {
         tableTopics.takeChanges().forEach(claim -> out.store(claim.partition(), claim.value()));
-        Set<String> gone = stored(TOPICS);
+        Set<String> gone = stored(OffsetFormat.TOPICS);
         gone.removeAll(selectedTopics);
         Map<String, List<Term>> compared = new TreeMap<>();
         for (MirroredTable table : all()) {
@@ -252,8 +247,10 @@ final class MirroredTables {
             }
         }
         out.store(
-                PARTITION,
-                Map.of(TOPICS, all().stream().map(MirroredTable::topic).collect(Collectors.joining(","))));
+                OffsetFormat.MIRRORED_TABLES,
+                Map.of(
+                        OffsetFormat.TOPICS,
+                        all().stream().map(MirroredTable::topic).collect(Collectors.joining(","))));
         if (formers != null) {
             formers.follow(tables);
         }

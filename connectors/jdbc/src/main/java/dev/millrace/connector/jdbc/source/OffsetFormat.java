@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import java.net.URLDecoder;
@@ -32,6 +33,11 @@ public final class OffsetFormat {
     static final String TIMESTAMP = "timestamp";
     static final String INCREMENTING = "incrementing";
     static final String KEY_PREFIX = "key.";
+
+    /** The offset in which a mirror lists its topics, and its field. The state of any other topic is void, since its changes were left out. */
+    static final Map<String, String> MIRRORED_TABLES = Map.of(Mirror.PARTITION, "#tables");
+
+    static final String TOPICS = "topics";
 
     private static final String NANOS = "timestamp_nanos";
     private static final String ORDER = "order_by";

@@ -21,6 +21,7 @@ import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,10 +62,10 @@ final class ColumnValues {
     private final TimeValues times;
     private @Nullable Loss loss;
 
-    ColumnValues(SqlTypes types, RowRules rules) {
-        this.mixesTypes = rules.fields().mixesTypes();
+    ColumnValues(SqlTypes types, boolean mixesTypes, ZoneId zone, ZoneId dateZone) {
+        this.mixesTypes = mixesTypes;
         this.types = types;
-        this.times = new TimeValues(rules.zone(), rules.dateZone(), types.otherTimeText(), noted -> loss = noted);
+        this.times = new TimeValues(zone, dateZone, types.otherTimeText(), noted -> loss = noted);
     }
 
     /**

@@ -66,7 +66,7 @@ public final class ExpectedRows {
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);
         this.ids = new RowIds(rules, tables, shapes);
-        this.values = new ColumnValues(database.dialect().types(), rules);
+        this.values = rules.valuesFor(database.dialect().types());
         this.mappings = new ShapeCache<>(rules, shapes, this::mapping);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The values of many rows for one column of a table. Immutable. */
 public sealed interface FittedColumn {
 
-    /** Returns the driver's value, as a {@link SinkRow} has it. */
+    /** Returns the driver's value, as a row has it. */
     @Nullable
     Object get(int row);
 

@@ -35,7 +35,7 @@ public final class HistoryColumns {
         this.to = require(table, History.TO);
         this.hash = require(table, History.ROW_HASH);
         this.types = types;
-        this.values = new ColumnValues(types, rules);
+        this.values = rules.valuesFor(types);
         this.zone = rules.zone();
     }
 

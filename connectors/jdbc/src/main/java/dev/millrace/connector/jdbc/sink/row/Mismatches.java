@@ -230,8 +230,7 @@ public final class Mismatches {
     /** Tries a value as a row would have it. */
     private boolean refuses(ColumnType column, Schema field, Object sample) {
         try {
-            new ColumnValues(engine.dialect().types(), rules)
-                    .fit(column, field, ConnectValues.toConnect(field, sample));
+            rules.valuesFor(engine.dialect().types()).fit(column, field, ConnectValues.toConnect(field, sample));
             return false;
         } catch (ValueException e) {
             return true;

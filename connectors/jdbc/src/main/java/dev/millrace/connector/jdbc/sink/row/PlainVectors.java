@@ -12,6 +12,7 @@ import dev.millrace.rows.value.Unicode;
 import dev.millrace.rows.value.UsualText;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,9 @@ final class PlainVectors {
 
     private final boolean isUtc;
 
-    PlainVectors(RowRules rules) {
-        isUtc = rules.zone().normalized().equals(ZoneOffset.UTC)
-                && rules.dateZone().normalized().equals(ZoneOffset.UTC);
+    PlainVectors(ZoneId zone, ZoneId dateZone) {
+        isUtc = zone.normalized().equals(ZoneOffset.UTC)
+                && dateZone.normalized().equals(ZoneOffset.UTC);
     }
 
     /** Returns the vector of a {@link FittedColumn.Primitive}, or null. */

@@ -95,9 +95,11 @@ public final class RowMaker {
         this.growth = tables.described().growth();
         this.shapes = new Shapes(rules, tables);
         this.ids = new RowIds(rules, tables, shapes);
-        this.columnValues = new ColumnValues(types, rules);
-        this.blocks =
-                new BlockMaker(columnValues, types.keepsPlainValues() ? new PlainVectors(rules) : null, this::check);
+        this.columnValues = rules.valuesFor(types);
+        this.blocks = new BlockMaker(
+                columnValues,
+                types.keepsPlainValues() ? new PlainVectors(rules.zone(), rules.dateZone()) : null,
+                this::check);
         this.mappings = new ShapeCache<>(rules, shapes, this::firstMapping);
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.Column;
 import java.time.ZoneId;
 import java.util.List;
@@ -43,6 +44,10 @@ public record RowRules(
     /** Returns the action of a record with a value. */
     SinkRow.Action actionOf(SinkRecord record) {
         return primaryKey.isAbsentFrom(record) ? SinkRow.Action.INSERT : action;
+    }
+
+    ColumnValues valuesFor(SqlTypes types) {
+        return new ColumnValues(types, fields.mixesTypes(), zone, dateZone);
     }
 
     /** Returns whether a record may be written twice. */
