@@ -28,7 +28,7 @@ enum BrokenRule {
             "deletes.next();"),
     ENDS_ROUND_EARLY(
             WHOLE_STATES, "streams.runtime.StepDriver", "!tasks.haveReached(requireNonNull(round).ends()) ||", ""),
-    COMMITS_EACH_CHUNK(WHOLE_STATES, "connector.jdbc.sink.StepWriter", "void send() {", """
+    COMMITS_EACH_CHUNK(WHOLE_STATES, "connector.jdbc.sink.write.StepWriter", "void send() {", """
             void send() {
                 sendPart();
                 await();
@@ -38,13 +38,14 @@ enum BrokenRule {
             }
             void sendPart() {
             """),
-    IGNORES_MOVED_OFFSETS(WHOLE_STATES, "connector.jdbc.sink.SinkOffsets", """
+    IGNORES_MOVED_OFFSETS(
+            WHOLE_STATES, "connector.jdbc.sink.offset.SinkOffsets", """
             if (to.size() > 1 && dialect.countsRowsOfBatches()) {
                 update.addBatch();
                 batched.add(partition);
             } else if (update.executeUpdate() != 1)
             """, "if (update.executeUpdate() < 0)"),
-    EMPTIES_TABLE_BEFORE_STEP(WHOLE_STATES, "connector.jdbc.sink.Replacement", """
+    EMPTIES_TABLE_BEFORE_STEP(WHOLE_STATES, "connector.jdbc.sink.write.Replacement", """
                     if (isAtPosition && store().read().containsKey(topic)) {
                         warnOfParts(topic);
                     }
@@ -103,7 +104,7 @@ enum BrokenRule {
     // The product has had these defects. A seed's steps shift with each change of the code, so the defects are kept in
     // place of their seeds.
     CHANGES_TABLE_OF_OPEN_LOAD(
-            HEALING, "connector.jdbc.sink.StepAttempts", "given.restarts() == 0 || hasAlteredNewTable", "false"),
+            HEALING, "connector.jdbc.sink.write.StepAttempts", "given.restarts() == 0 || hasAlteredNewTable", "false"),
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.LogFollower",
@@ -119,7 +120,8 @@ enum BrokenRule {
     KEEPS_OUTDATED_VIEW_GREEN(
             TRUE_VERDICTS, "pipeline.operate.replan.PlanWatch", "!found.isEmpty() && keepsPlan(job)", "job == null"),
     RECOMPUTES_WITH_OUTDATED_PLAN(HEALING, "pipeline.operate.rewind.Rewind", "plans.forEach(this::deploy);", ""),
-    KEEPS_FORMER_ROWS_GREEN(TRUE_VERDICTS, "connector.jdbc.sink.Restarts", "Code.UNVERIFIED.warn(", "Code.OTHER.warn("),
+    KEEPS_FORMER_ROWS_GREEN(
+            TRUE_VERDICTS, "connector.jdbc.sink.offset.Restarts", "Code.UNVERIFIED.warn(", "Code.OTHER.warn("),
     KEEPS_LOST_BEGINNING_GREEN(
             TRUE_VERDICTS, "connect.task.SinkOffsetReset", "Code.LOST_BEGINNING.warn(", "Code.OTHER.warn("),
     TRUSTS_RELOAD_AFTER_LOSS(

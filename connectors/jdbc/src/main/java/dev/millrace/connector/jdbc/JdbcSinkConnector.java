@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
-import dev.millrace.connector.jdbc.sink.JdbcTarget;
 import dev.millrace.connector.jdbc.sink.Sink;
-import dev.millrace.connector.jdbc.sink.SinkSettings;
-import dev.millrace.connector.jdbc.sink.TargetCheck;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.config.SinkSettings;
+import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
+import dev.millrace.connector.jdbc.sink.verify.TargetCheck;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.history.HistoryTarget;

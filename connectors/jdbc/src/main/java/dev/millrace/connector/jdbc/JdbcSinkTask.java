@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.Sink;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.TableSinkTask;
 import dev.millrace.rows.contract.TableWriter;

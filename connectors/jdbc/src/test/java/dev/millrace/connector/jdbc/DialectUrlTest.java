@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import java.sql.SQLException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.millrace.connector.jdbc.sink.JdbcTarget;
+import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
 import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.ArrayList;
 import java.util.Collections;

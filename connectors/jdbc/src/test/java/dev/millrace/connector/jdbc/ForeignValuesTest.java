@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.contract.TargetComparison;
-import dev.millrace.connector.jdbc.sink.JdbcTarget;
+import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
 import dev.millrace.rows.connect.verify.TargetRow;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.jdbc.sink.JdbcTarget;
+import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableHeader;
 import dev.millrace.rows.connect.verify.FormerRows;

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -23,7 +23,7 @@ final class ProductRewriter extends ClassVisitor {
             "pluginCallers",
             "dev/millrace/connector/jdbc/dialect/Dialects.ALL",
             "dialects",
-            "dev/millrace/connector/jdbc/sink/StepWriter.HELD_BYTES",
+            "dev/millrace/connector/jdbc/sink/write/StepWriter.HELD_BYTES",
             "heldBytes",
             "dev/millrace/connector/jdbc/sink/waiting/WaitingRoom.ROOMS",
             "waitingRooms",

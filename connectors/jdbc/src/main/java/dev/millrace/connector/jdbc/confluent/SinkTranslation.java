@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.connector.jdbc.sink.config.SinkSettings;
 import dev.millrace.connector.support.ForeignSettings;
 import dev.millrace.connector.support.SettingException;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.duckdb;
 
 import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
-import dev.millrace.connector.jdbc.sink.row.FittedColumn;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.value.FittedColumn;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.end;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.connector.jdbc.sink.config.SinkSettings;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.end.EndDraft;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.end;
 
-import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.connector.jdbc.sink.config.SinkSettings;
 import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableFilter;
 import dev.millrace.connector.support.SettingException;

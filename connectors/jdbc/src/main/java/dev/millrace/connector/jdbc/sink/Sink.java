@@ -1,10 +1,23 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.history.Histories;
+import dev.millrace.connector.jdbc.sink.offset.KeyLogs;
+import dev.millrace.connector.jdbc.sink.offset.Partitions;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sink.verify.ForeignChanges;
+import dev.millrace.connector.jdbc.sink.verify.TableReports;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sink.write.BadRecords;
+import dev.millrace.connector.jdbc.sink.write.PutSteps;
+import dev.millrace.connector.jdbc.sink.write.SinkParts;
+import dev.millrace.connector.jdbc.sink.write.StepAttempts;
+import dev.millrace.connector.jdbc.sink.write.StepWriter;
+import dev.millrace.connector.jdbc.sink.write.WaitingRetries;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.SinkStep;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.postgres.bulk;
 
-import dev.millrace.connector.jdbc.sink.row.FittedColumn;
 import dev.millrace.connector.jdbc.sink.row.RowBlock;
+import dev.millrace.connector.jdbc.sink.row.value.FittedColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.temporal.ChronoField.MICRO_OF_SECOND;
 import static java.time.temporal.ChronoField.NANO_OF_SECOND;
 
-import dev.millrace.connector.jdbc.sink.row.FittedColumn;
+import dev.millrace.connector.jdbc.sink.row.value.FittedColumn;
 import dev.millrace.rows.contract.batch.ColumnVector;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;

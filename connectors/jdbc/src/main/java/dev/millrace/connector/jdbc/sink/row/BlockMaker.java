@@ -1,5 +1,8 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.sink.row.value.ColumnValues;
+import dev.millrace.connector.jdbc.sink.row.value.FittedColumn;
+import dev.millrace.connector.jdbc.sink.row.value.PlainVectors;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.UnavailableValue;

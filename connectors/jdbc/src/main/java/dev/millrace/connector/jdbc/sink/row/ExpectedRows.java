@@ -2,6 +2,8 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.row.value.ColumnText;
+import dev.millrace.connector.jdbc.sink.row.value.ColumnValues;
 import dev.millrace.connector.jdbc.sink.table.Provenance;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.sink.row.value.ColumnValues;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.ValueException;

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.sink.row.value.FittedColumn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

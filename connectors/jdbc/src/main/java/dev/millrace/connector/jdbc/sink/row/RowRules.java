@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.sink.row.value.ColumnValues;
 import dev.millrace.connector.jdbc.sql.Column;
 import java.time.ZoneId;
 import java.util.List;

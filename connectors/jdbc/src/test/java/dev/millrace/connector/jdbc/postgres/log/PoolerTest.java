@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.postgres.log;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.millrace.connector.jdbc.PostgresServer;
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sink.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.nio.file.Path;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.ArrayList;
 import java.util.List;

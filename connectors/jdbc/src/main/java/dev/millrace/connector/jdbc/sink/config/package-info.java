@@ -1,0 +1,2 @@
+/** Owns the settings of the sink. */
+package dev.millrace.connector.jdbc.sink.config;

@@ -1,0 +1,189 @@
+package dev.millrace.connector.jdbc.sink.history;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.sink.offset.Partitions;
+import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.connector.jdbc.sink.row.RowRules;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
+import dev.millrace.connector.jdbc.sink.table.SearchIndexes;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.connect.history.History;
+import dev.millrace.rows.connect.history.Timeline;
+import dev.millrace.rows.connect.history.VersionRecords;
+import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.problem.Code;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleConsumer;
+
+/**
+ * The history tables of a task. A topic's first step has all its rows. If its table has versions already, that step renews it: the current versions
+ * that don't come again end with the step. Task's thread only, except for {@link #apply}.
+ */
+public final class Histories {
+    private final Database database;
+    private final RowRules rowRules;
+    private final Tables tables;
+    private final Partitions partitions;
+    private final InstantSource clock;
+    private final VersionRecords records;
+
+    private final Map<TableName, Timeline.Times> times = new ConcurrentHashMap<>();
+    /** The topic whose steps write each table. */
+    private final Map<TableName, String> owners = new HashMap<>();
+    /** The tables so far, with their source's key. */
+    private final Map<TableName, List<String>> keys = new HashMap<>();
+
+    // Of the present attempt at a step.
+    private final Set<String> seen = new HashSet<>();
+    private final List<Catalog.Table> renewed = new CopyOnWriteArrayList<>();
+    private volatile long renewedAtMicros;
+    private int begunRenewals;
+
+    public Histories(Database database, RowRules rowRules, Tables tables, Partitions partitions, InstantSource clock) {
+        this.database = database;
+        this.rowRules = rowRules;
+        this.tables = tables;
+        this.partitions = partitions;
+        this.clock = clock;
+        this.records = new VersionRecords(clock);
+    }
+
+    public List<SinkRecord> versionsOf(Collection<SinkRecord> delivered) {
+        return delivered.stream().map(records::of).toList();
+    }
+
+    /** Has the new topics of known tables delivered in one step when they are complete, even if they have no positions or no records. */
+    public void prepare(Set<String> topics, TableSinkContext worker) {
+        worker.replace(topics.stream()
+                .filter(topic -> !partitions.hasMarkOf(topic)
+                        && !tables.described().tablesOf(topic, true).isEmpty())
+                .collect(Collectors.toSet()));
+    }
+
+    /** The table of another connector may be in another schema, so only a record renews that. */
+    public void onAttempt(Set<String> completed) {
+        completed.forEach(topic -> tables.described().tablesOf(topic, false).forEach(this::renew));
+    }
+
+    private void renew(Catalog.Table table) {
+        if (!rulesOf(table).renews() && database.catalog().hasRow(table.name(), "1 = 1")) {
+            renewedAtMicros = renews() ? renewedAtMicros : nowMicros();
+            renewed.add(table);
+        }
+    }
+
+    public void onDescription(SinkRecord description, boolean isAtPosition) throws RowException {
+        try {
+            Optional.ofNullable(tables.find(tables.of(TableDescription.blankRow(description))))
+                    .ifPresent(table -> onRecord(description, table, isAtPosition));
+        } catch (ValueException e) {
+            throw new RowException("the record " + e.reason());
+        }
+    }
+
+    /** Takes each record before its row is sent. */
+    public void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
+        String topic = record.originalTopic();
+
+        if (isAtPosition && seen.add(topic)) {
+            String owner = owners.computeIfAbsent(table.name(), first -> topic);
+            if (!owner.equals(topic)) {
+                throw Code.TABLE_MISMATCH.error(
+                        "table {} has the history of topic {}; give each topic a table of its own",
+                        table.name(),
+                        owner);
+            }
+            if (!partitions.hasMarkOf(topic)) {
+                renew(table);
+            }
+        }
+        times.put(table.name(), VersionRecords.timesOf(record));
+        keys.put(table.name(), records.keyColumnsOf(topic));
+    }
+
+    private Timeline.Rules rulesOf(Catalog.Table table) {
+        boolean renews = renewed.stream().anyMatch(each -> each.name().equals(table.name()));
+        return new Timeline.Rules(
+                times.getOrDefault(table.name(), Timeline.Times.OF_RECORDS),
+                renews,
+                renews ? renewedAtMicros : nowMicros());
+    }
+
+    private long nowMicros() {
+        return TimeUnit.MILLISECONDS.toMicros(clock.millis());
+    }
+
+    /** Returns the rows to send for some changes. It runs in their transaction. */
+    public List<SinkRow> apply(ValueStatements statements, List<SinkRow> changes) throws SQLException {
+        List<SinkRow> sent = new ArrayList<>();
+        for (List<SinkRow> rows : changes.stream()
+                .collect(Collectors.groupingBy(row -> row.target().table()))
+                .values()) {
+            Catalog.Table table = rows.get(0).target().definition();
+            sent.addAll(new HistoryTable(table, statements, rowRules).apply(rows, rulesOf(table)));
+        }
+        return sent;
+    }
+
+    /** Returns whether the present step does more than write its records. */
+    public boolean renews() {
+        return !renewed.isEmpty();
+    }
+
+    public void beforeRows(LongTransaction transaction) {
+        while (begunRenewals < renewed.size()) {
+            Catalog.Table table = renewed.get(begunRenewals++);
+            run(transaction, handle -> statementsFor(table, handle).beginRenewal());
+        }
+    }
+
+    public void beforeCommit(LongTransaction transaction) {
+        renewed.forEach(
+                table -> run(transaction, handle -> statementsFor(table, handle).endRenewal(renewedAtMicros)));
+    }
+
+    private HistoryTable statementsFor(Catalog.Table table, Handle handle) {
+        return new HistoryTable(table, new ValueStatements(handle.getConnection(), database.dialect()), rowRules);
+    }
+
+    private void run(LongTransaction transaction, HandleConsumer<SQLException> work) {
+        transaction.start(handle -> database.runLong(handle, work), false).await();
+    }
+
+    /** Ends an attempt at a step, whatever its outcome. */
+    public void endStep() {
+        renewed.clear();
+        seen.clear();
+        begunRenewals = 0;
+    }
+
+    /** Gives new tables the index for the sink's lookups, and one for those of their readers. Call it outside a step. */
+    public void addIndexes() {
+        SearchIndexes indexes = tables.described().searchIndexes();
+        keys.forEach((table, key) -> {
+            indexes.require(table, List.of(History.KEY_HASH, History.TO));
+            indexes.require(table, key);
+        });
+    }
+}

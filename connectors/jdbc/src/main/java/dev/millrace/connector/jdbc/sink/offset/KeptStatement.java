@@ -1,0 +1,49 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A statement that is prepared once for each connection, and closed with it. Some drivers take longer to prepare it than to run it. */
+final class KeptStatement {
+    interface Use {
+        void run(PreparedStatement statement) throws SQLException;
+    }
+
+    private final Supplier<String> sql;
+    private @Nullable Connection owner;
+    private @Nullable PreparedStatement statement;
+    private volatile boolean isValid;
+
+    KeptStatement(Supplier<String> sql) {
+        this.sql = sql;
+    }
+
+    /** Notes that the text may have changed. Any thread. */
+    void invalidate() {
+        isValid = false;
+    }
+
+    /** Database's thread only. A failure may leave a batch in the statement, or close it, so the next use prepares another. */
+    void use(Connection connection, Use use) throws SQLException {
+        if (!connection.equals(owner)) {
+            statement = null;
+        } else if (statement != null && !isValid) {
+            statement.close();
+            statement = null;
+        }
+        if (statement == null) {
+            isValid = true;
+            statement = connection.prepareStatement(sql.get());
+            owner = connection;
+        }
+        try {
+            use.run(statement);
+        } catch (SQLException | RuntimeException e) {
+            invalidate();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.RowHashes;
+import dev.millrace.rows.table.RecordJson;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
+
+/**
+ * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its
+ * rows from those of other writers.
+ *
+ * <p>A log is a run of rows in the table of offsets, whose partition counts down from -2. The first row has the log's {@link Origin}, and the
+ * others have changes of a {@link KeySet}. Their offset is the number of changes so far. The lock on a partition's mark guards its logs.
+ */
+public final class KeyLogs {
+
+    /** @param topicId empty if unknown */
+    public record Origin(String topic, long partition, String topicId, List<String> table, List<String> key) {
+        private String id() {
+            return UUID.nameUUIDFromBytes(RecordJson.write(this).getBytes(StandardCharsets.UTF_8))
+                    .toString();
+        }
+
+        public TopicPartition topicPartition() {
+            return new TopicPartition(topic, (int) partition);
+        }
+    }
+
+    public record Log(String owner, String id, Origin origin) {
+        /** Returns whether its partition has begun again. The log then has a random id, so that no task adds to it. */
+        public boolean isRetired() {
+            return !id.equals(origin.id());
+        }
+    }
+
+    /** The last row of a log. */
+    public record End(int number, long changes) {}
+
+    private record Tail(Log log, End end) {}
+
+    private static final int FIRST = -2;
+
+    /** Replaces the number of changes in a log with too many keys. It keeps only a sample, by which its source is recognized. */
+    private static final long OVERFLOWED = -1;
+
+    /** Bounds the memory of a compaction. A log keeps at least half as many keys. */
+    private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
+
+    /** Fits MySQL's TEXT. */
+    static final int CHANGES_PER_ROW = 4_096;
+
+    /** A small log is compacted at 200 rows. A long one costs more to rewrite, so it gets one more row for each 200 changes. */
+    private static final int ROWS_PER_COMPACTION = 200;
+
+    private final Database database;
+    private final Dialect dialect;
+    private final TableName table;
+    private final List<String> columns;
+    private final String connector;
+    private final String owner;
+    private final String inputOwner;
+    private final String insert;
+    /** The committed ends of the logs that this task has added to, which spares each transaction a query for each table. */
+    private final Map<Origin, Tail> tails = new HashMap<>();
+
+    private final Map<Origin, Tail> uncommitted = new HashMap<>();
+
+    KeyLogs(Database database, TableNotes.Store store, String connector) {
+        this.database = database;
+        this.dialect = database.dialect();
+        this.table = store.table();
+        this.columns = store.columns();
+        this.connector = connector;
+        this.owner = "keys of " + connector;
+        this.inputOwner = "input of " + connector;
+        this.insert = dialect.insert(table, columns);
+    }
+
+    /**
+     * Adds changes, in the transaction that has moved their partitions' marks. As a rule, that takes one round trip. It uses plain JDBC,
+     * since Jdbi would take longer than the rows of a small transaction.
+     */
+    void append(Handle handle, Map<Origin, long[]> changes) throws SQLException {
+        uncommitted.clear();
+        if (changes.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement batch = handle.getConnection().prepareStatement(insert)) {
+            for (Map.Entry<Origin, long[]> some : changes.entrySet()) {
+                // Only onCommit puts it back, so the table is asked again after any failure.
+                Tail known = tails.remove(some.getKey());
+                Tail tail = known != null ? known : open(handle, batch, some.getKey());
+                if (tail.end().changes() != OVERFLOWED) {
+                    tail = write(batch, tail, some.getValue());
+                }
+                uncommitted.put(some.getKey(), isTooLong(tail.end()) ? compact(handle, batch, tail.log()) : tail);
+            }
+            batch.executeBatch();
+        }
+    }
+
+    /** Notes that the transaction of the last {@link #append} is committed. */
+    void onCommit() {
+        tails.putAll(uncommitted);
+    }
+
+    /** Notes that another task may have changed the logs, or that the database may have lost commits. */
+    void invalidate() {
+        tails.clear();
+    }
+
+    private Tail open(Handle handle, PreparedStatement batch, Origin origin) throws SQLException {
+        var log = new Log(owner, origin.id(), origin);
+        Optional<End> end = end(handle, log);
+        return end.isPresent() ? new Tail(log, end.get()) : begin(batch, log);
+    }
+
+    private static boolean isTooLong(End end) {
+        return end.changes() > CHANGES_MAX
+                || FIRST - end.number() > ROWS_PER_COMPACTION + end.changes() / ROWS_PER_COMPACTION;
+    }
+
+    private Tail compact(Handle handle, PreparedStatement batch, Log log) throws SQLException {
+        batch.executeBatch();
+        long[] keys = keys(handle, log).toArray();
+        delete(handle, log);
+        Tail start = begin(batch, log);
+        return keys.length > CHANGES_MAX / 2
+                ? add(batch, log, new End(FIRST - 1, OVERFLOWED), encode(keys, 0))
+                : write(batch, start, keys);
+    }
+
+    private static Tail begin(PreparedStatement batch, Log log) throws SQLException {
+        return add(batch, log, new End(FIRST, 0), RecordJson.write(log.origin()));
+    }
+
+    private static Tail write(PreparedStatement batch, Tail after, long[] changes) throws SQLException {
+        Tail tail = after;
+        for (int from = 0; from < changes.length; from += CHANGES_PER_ROW) {
+            int count = Math.min(CHANGES_PER_ROW, changes.length - from);
+            var row = new End(tail.end().number() - 1, tail.end().changes() + count);
+            tail = add(batch, tail.log(), row, encode(changes, from));
+            if (count == CHANGES_PER_ROW) {
+                batch.executeBatch(); // The driver would otherwise hold all rows of a long log.
+            }
+        }
+        return tail;
+    }
+
+    private static Tail add(PreparedStatement batch, Log log, End row, String text) throws SQLException {
+        batch.setString(1, log.owner());
+        batch.setString(2, log.id());
+        batch.setInt(3, row.number());
+        batch.setLong(4, row.changes());
+        batch.setString(5, text);
+        batch.addBatch();
+        return new Tail(log, row);
+    }
+
+    private Query rows(Handle handle, Log log, List<String> wanted, String order) {
+        String sql =
+                dialect.select(table, wanted, columns.subList(0, 2)) + " ORDER BY " + dialect.quote(columns.get(2));
+        return handle.select(sql + order, log.owner(), log.id());
+    }
+
+    public Optional<End> end(Handle handle, Log log) {
+        return rows(handle, log, columns.subList(2, 4), " LIMIT 1")
+                .map((row, context) -> new End(row.getInt(1), row.getLong(2)))
+                .findOne();
+    }
+
+    public boolean hasOverflowed(Handle handle, Log log) {
+        return end(handle, log).filter(end -> end.changes() == OVERFLOWED).isPresent();
+    }
+
+    /** Returns the keys that are written, and not deleted since. */
+    public LongStream keys(Handle handle, Log log) {
+        long[] changes = rows(handle, log, columns.subList(4, 5), " DESC")
+                .mapTo(String.class)
+                .withStream(
+                        texts -> texts.skip(1).flatMapToLong(KeyLogs::decode).toArray());
+        return new KeySet(changes).stream();
+    }
+
+    /** Returns as many changes as fit into one row. */
+    static String encode(long[] changes, int from) {
+        int count = Math.min(CHANGES_PER_ROW, changes.length - from);
+        ByteBuffer bytes = ByteBuffer.allocate(count * Long.BYTES);
+        bytes.asLongBuffer().put(changes, from, count);
+        return Base64.getEncoder().encodeToString(bytes.array());
+    }
+
+    static LongStream decode(String text) {
+        var changes = ByteBuffer.wrap(Base64.getDecoder().decode(text)).asLongBuffer();
+        return IntStream.range(0, changes.limit()).mapToLong(changes::get);
+    }
+
+    /** Returns the logs of all connectors. */
+    public List<Log> all(Handle handle) {
+        return handle.select(dialect.select(table, columns, columns.subList(2, 3)), FIRST)
+                .map((row, context) -> new Log(row.getString(1), row.getString(2), parse(row.getString(5))))
+                .list();
+    }
+
+    private Origin parse(String text) {
+        try {
+            return RecordJson.read(text, Origin.class);
+        } catch (ValueException e) {
+            throw new ConnectException(
+                    "table " + table + " has a damaged row: delete those with a partition below -1", e);
+        }
+    }
+
+    public List<Log> own(Predicate<Log> wanted) {
+        return database.call(this::all).stream()
+                .filter(log -> log.owner().equals(owner) && wanted.test(log))
+                .toList();
+    }
+
+    /** Retires the selected logs, which makes their rows former ones. */
+    void retire(Predicate<Origin> isGone) {
+        invalidate();
+        String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
+        for (Log log : own(each -> !each.isRetired() && isGone.test(each.origin()))) {
+            database.transaction(
+                    handle -> handle.execute(rename, UUID.randomUUID().toString(), owner, log.id()));
+        }
+    }
+
+    public void forget(Predicate<Log> wanted) {
+        own(wanted).forEach(log -> database.transaction(handle -> delete(handle, log)));
+    }
+
+    private void delete(Handle handle, Log log) {
+        handle.execute(dialect.delete(table, columns.subList(0, 2)), log.owner(), log.id());
+    }
+
+    /** Returns the checksums of {@link #noteInput} by topic id. */
+    public Map<String, Long> inputs() {
+        return database.call(handle -> handle.select(dialect.select(table, columns, columns.subList(0, 1)), inputOwner)
+                .map((row, context) -> Map.entry(row.getString(2), row.getLong(4)))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    /** Stores a checksum for each of these topics that has a log, and drops those of topics without one. */
+    public void noteInput(Set<String> topicIds, long checksum) {
+        Map<String, Long> stored = inputs();
+        Map<String, Long> wanted = new HashMap<>(stored);
+        topicIds.forEach(id -> wanted.put(id, checksum));
+        wanted.keySet()
+                .retainAll(own(log -> true).stream()
+                        .map(log -> log.origin().topicId())
+                        .collect(Collectors.toSet()));
+        if (!wanted.equals(stored)) {
+            database.transaction(handle -> {
+                handle.execute(dialect.delete(table, columns.subList(0, 1)), inputOwner);
+                wanted.forEach((id, sum) -> handle.execute(insert, inputOwner, id, FIRST - 1, sum, ""));
+            });
+        }
+    }
+
+    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their marks that changes nothing. */
+    public void lock(Handle handle) {
+        handle.execute(dialect.update(table, columns.subList(0, 1), columns.subList(0, 1)), connector, connector);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.connector.jdbc.database.RecordDigest;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of rows, as hashes of 63 bits. The lowest bit marks a delete in a list of changes. Hashes are stored, so they must never change.
+ * One thread.
+ */
+public final class KeySet {
+
+    static final long DELETED = 1;
+
+    private final long[] sorted;
+    private final BitSet present = new BitSet();
+
+    /** Applies changes in their order. */
+    public KeySet(long[] changes) {
+        sorted = LongStream.of(changes).map(change -> change & ~DELETED).toArray();
+        Arrays.sort(sorted);
+        for (long change : changes) {
+            // Among equal hashes, a search always finds the same one.
+            present.set(Arrays.binarySearch(sorted, change & ~DELETED), (change & DELETED) == 0);
+        }
+    }
+
+    /** Hashes the {@link dev.millrace.connector.jdbc.sink.row.value.ColumnText} of a row's first columns. */
+    public static long hash(@Nullable String[] texts, int keys) {
+        return RecordDigest.hashOfTexts(texts, keys) & ~DELETED;
+    }
+
+    public boolean contains(long hash) {
+        int index = Arrays.binarySearch(sorted, hash);
+        return index >= 0 && present.get(index);
+    }
+
+    public void remove(long hash) {
+        int index = Arrays.binarySearch(sorted, hash);
+        if (index >= 0) {
+            present.clear(index);
+        }
+    }
+
+    public int size() {
+        return present.cardinality();
+    }
+
+    public LongStream stream() {
+        return present.stream().mapToLong(index -> sorted[index]);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.connector.jdbc.database.RecordDigest;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The written part of a partition.
+ *
+ * @param next the offset to read next
+ * @param timestamp of the record before it; null when the record had none, or when an administrator has set the mark
+ * @param topicId null if unknown; then only the timestamp distinguishes the topic from another one of the same name
+ * @param keyless the digest of the records without a key before the mark; null if unknown
+ */
+record Mark(
+        long next,
+        @Nullable Long timestamp,
+        @Nullable String topicId,
+        @Nullable RecordDigest keyless) {
+
+    static Mark at(long next) {
+        return new Mark(next, null, null, null);
+    }
+
+    static Mark after(SinkRecord record) {
+        return new Mark(record.originalKafkaOffset() + 1, record.timestamp(), null, null);
+    }
+
+    Mark with(@Nullable String topicId, @Nullable RecordDigest keyless) {
+        return new Mark(next, timestamp, topicId, keyless);
+    }
+
+    /** Returns whether the ids show that the mark is of another topic. */
+    boolean isOfOtherTopicThan(@Nullable String id) {
+        return topicId != null && id != null && !topicId.equals(id);
+    }
+
+    /** Returns the offset to start reading at: that of the record before, if it can be recognised. */
+    long readFrom() {
+        return timestamp == null || next == 0 ? next : next - 1;
+    }
+}

@@ -1,0 +1,403 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.connector.jdbc.database.RecordDigest;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets.Stored;
+import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
+import dev.millrace.connector.jdbc.sink.row.RowRules;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a task's {@link Progress} and waiting rows in step with the offsets in the database. With {@code exactly.once} these
+ * decide where a partition continues, also when the database has lost commits.
+ */
+public final class Partitions {
+
+    /** The change of the offsets by one transaction, which may run beside the task's thread. */
+    public final class Move {
+        private final List<SinkRecord> beforeMark = new ArrayList<>();
+        private final List<SinkRecord> afterMark = new ArrayList<>();
+        private final List<SinkRecord> ending = new ArrayList<>();
+        private final List<SinkRecord> beginning = new ArrayList<>();
+        private final Map<TopicPartition, @Nullable Mark> from = new HashMap<>();
+        private final Map<TopicPartition, Mark> marks;
+
+        /** @param covered all records that the marks pass, if {@code done} has only the last ones; else null */
+        private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
+            progress.split(done, ending, afterMark);
+            progress.split(later, beforeMark, beginning);
+            beforeMark.addAll(ending);
+            afterMark.addAll(beginning);
+            marks = Progress.after(afterMark);
+            marks.keySet().forEach(partition -> from.put(partition, progress.mark(partition)));
+            Map<TopicPartition, RecordDigest> digests = keylessDigests(covered == null ? List.of(afterMark) : covered);
+            marks.replaceAll(
+                    (partition, to) -> completed(partition, to, digests.getOrDefault(partition, RecordDigest.EMPTY)));
+        }
+
+        private Mark completed(TopicPartition partition, Mark to, RecordDigest added) {
+            Mark known = from.get(partition);
+            String topicId = progress.topicId(partition);
+            RecordDigest before = known == null ? RecordDigest.EMPTY : known.keyless();
+            return to.with(
+                    topicId == null && known != null ? known.topicId() : topicId,
+                    digestsRecords && before != null ? before.plus(added) : null);
+        }
+
+        private Map<TopicPartition, RecordDigest> keylessDigests(List<List<SinkRecord>> batches) {
+            Map<TopicPartition, RecordDigest> digests = new HashMap<>();
+            for (List<SinkRecord> batch : digestsRecords ? batches : List.<List<SinkRecord>>of()) {
+                if (batch instanceof ColumnarSinkRecords columns) {
+                    SinkRecord first = columns.get(0);
+                    if (!rules.isIdempotent(first)) {
+                        digests.merge(
+                                Progress.partition(first), RecordDigest.ofAll(columns.values()), RecordDigest::plus);
+                    }
+                    continue;
+                }
+                for (SinkRecord record : batch) {
+                    if (!rules.isIdempotent(record) && !TableDescription.isAllOf(record)) {
+                        digests.merge(Progress.partition(record), RecordDigest.of(record.value()), RecordDigest::plus);
+                    }
+                }
+            }
+            return digests;
+        }
+
+        private void store(Handle handle) throws SQLException {
+            if (offsets != null) {
+                offsets.move(handle, from::get, marks);
+                offsets.beginWait(handle, beginning);
+                endWait(handle, ending);
+            }
+        }
+
+        /** Returns the step that stores this move, and logs the keys of the rows that {@code rows} adds. */
+        public HandleConsumer<SQLException> storeWith(Consumer<KeyChanges> rows) {
+            KeyLogs logs = keyLogs;
+            if (logs == null) {
+                return this::store;
+            }
+            var keys = new KeyChanges(dialect, progress, shadows);
+            rows.accept(keys);
+            Map<KeyLogs.Origin, long[]> entries = keys.entries();
+            return handle -> {
+                store(handle);
+                logs.append(handle, entries);
+            };
+        }
+
+        /** Notes the move as part of a transaction that stays open. */
+        public void applied() {
+            from.forEach((partition, mark) -> marksBeforeStep.putIfAbsent(partition, Optional.ofNullable(mark)));
+            committed();
+        }
+
+        public void committed() {
+            progress.moved(marks, beforeMark);
+            if (keyLogs != null) {
+                keyLogs.onCommit();
+            }
+        }
+    }
+
+    private final @Nullable SinkOffsets offsets;
+    private final @Nullable Restarts restarts;
+    private final @Nullable KeyLogs keyLogs;
+    private final Dialect dialect;
+    private final ShadowTables shadows;
+    private final Progress progress;
+    private final WaitingRows waiting;
+    private final RowRules rules;
+    private final boolean digestsRecords;
+
+    private final Map<TopicPartition, Optional<Mark>> marksBeforeStep = new HashMap<>();
+
+    /** The topics that were created again with fewer partitions. */
+    private final Set<String> shrunk = new HashSet<>();
+
+    /** The marks of the connector's other tasks, as last read. */
+    private Map<TopicPartition, Stored> others = Map.of();
+
+    /** @param offsets null when the worker stores them */
+    public Partitions(JdbcSinkConfig config, @Nullable SinkOffsets offsets, WaitingRows waiting, Tables tables) {
+        this.offsets = offsets;
+        this.progress = new Progress(offsets != null && config.startsAtBeginning());
+        this.keyLogs = offsets == null ? null : offsets.keyLogs();
+        this.restarts = offsets == null ? null : new Restarts(config, offsets, keyLogs, progress, tables::isEmpty);
+        this.dialect = config.dialect();
+        this.shadows = tables.described().shadows();
+        this.waiting = waiting;
+        this.rules = config.rowRules();
+        this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
+    }
+
+    /** Returns the offsets to read from, for the partitions that have one in the database. */
+    public Map<TopicPartition, Long> open(
+            Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
+        Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
+        if (keyLogs != null) { // Restarts notices a new topic only at a record, and a partition may stay empty.
+            keyLogs.retire(log -> !log.topicId().isEmpty()
+                    && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
+        }
+        topicIds.forEach((topic, id) -> {
+            if (withOldRows(topic, stored, id).map(Map.Entry::getKey).anyMatch(old -> !worker.exists(old))) {
+                shrunk.add(topic);
+            }
+        });
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            drop(partition);
+            Long from = progress.open(
+                    partition,
+                    storedOf(partition, stored, topicIds.get(partition.topic())),
+                    topicIds.get(partition.topic()));
+            if (from != null) {
+                seeks.put(partition, from);
+            }
+        }
+        rewindShortened(seeks, worker);
+        waiting.noteActivity();
+        return seeks;
+    }
+
+    /** A partition that has lost just its last record would deliver nothing that shows the loss. Its first record does. */
+    private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
+        Set<TopicPartition> marked = seeks.keySet().stream()
+                .filter(partition -> progress.mark(partition) != null)
+                .collect(Collectors.toSet());
+        worker.endsOf(marked).forEach((partition, end) -> {
+            Mark mark = Objects.requireNonNull(progress.mark(partition));
+            if (end == mark.readFrom() && end < mark.next()) {
+                seeks.put(partition, 0L);
+            }
+        });
+    }
+
+    /**
+     * Returns the state of a partition. A new topic may spread its records over other partitions than the old one did, and a comparison
+     * within one partition would then miss rows that the table has. Such a partition gets a stale mark without a digest.
+     */
+    private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
+        Stored own = all.getOrDefault(partition, Stored.NOTHING);
+        if (own.mark() != null
+                && !(shrunk.contains(partition.topic()) && own.mark().isOfOtherTopicThan(topicId))) {
+            return own;
+        }
+        return withOldRows(partition.topic(), all, topicId)
+                .map(other -> Objects.requireNonNull(other.getValue().mark()))
+                .findAny()
+                .map(mark -> new Stored(mark.with(mark.topicId(), null), Set.of(), null))
+                .orElse(own);
+    }
+
+    /** Returns the partitions from which an earlier topic of this name has written rows without a key. */
+    private static Stream<Map.Entry<TopicPartition, Stored>> withOldRows(
+            String topic, Map<TopicPartition, Stored> all, @Nullable String topicId) {
+        return all.entrySet().stream().filter(each -> {
+            Mark mark = each.getValue().mark();
+            return each.getKey().topic().equals(topic)
+                    && mark != null
+                    && mark.isOfOtherTopicThan(topicId)
+                    && mark.keyless() != null
+                    && mark.keyless().count() > 0;
+        });
+    }
+
+    public @Nullable RetiredRows retiredRows() {
+        return offsets == null ? null : offsets.retiredRows();
+    }
+
+    /** Returns whether this task has just one partition of a topic. */
+    public boolean hasOnePartitionOf(String topic) {
+        return progress.partitions().stream()
+                        .filter(partition -> partition.topic().equals(topic))
+                        .count()
+                == 1;
+    }
+
+    /** Returns whether one of this task's partitions of a topic has written records. */
+    public boolean hasMarkOf(String topic) {
+        return progress.partitions().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .map(progress::mark)
+                .anyMatch(mark -> mark != null && mark.next() > 0);
+    }
+
+    public void close(TopicPartition partition) {
+        progress.close(partition);
+        drop(partition);
+    }
+
+    private void drop(TopicPartition partition) {
+        waiting.drop(partition);
+        if (restarts != null) {
+            restarts.forget(partition);
+        }
+    }
+
+    public List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> full) {
+        if (restarts != null) {
+            restarts.compare(records);
+        }
+        return progress.fresh(records, full);
+    }
+
+    /**
+     * Accepts records that go on from stored offsets and from all earlier records, while nothing waits. Returns false if it accepts none.
+     */
+    public boolean continueWith(List<SinkRecord> records) {
+        List<SinkRecord> deciding = records instanceof ColumnarSinkRecords
+                ? List.of(records.get(0), records.get(records.size() - 1))
+                : records;
+        return waiting.isEmpty() && progress.continueWith(deciding, offsets != null);
+    }
+
+    /** Returns whether none of these records' partitions has waiting rows or a stale mark, or is to be read again. */
+    public boolean areRegular(List<SinkRecord> records) {
+        Set<TopicPartition> irregular = new HashSet<>(progress.partitions());
+        irregular.removeIf(partition ->
+                progress.isRegular(partition) && waiting.offsets(partition).isEmpty());
+        return irregular.isEmpty() || records.stream().map(Progress::partition).noneMatch(irregular::contains);
+    }
+
+    /** Keeps or undoes the moves that were {@linkplain Move#applied applied}. */
+    public void endStep(boolean isCommitted) {
+        if (!isCommitted) {
+            marksBeforeStep.forEach((partition, mark) -> progress.setMark(partition, mark.orElse(null)));
+            Optional.ofNullable(keyLogs).ifPresent(KeyLogs::invalidate);
+        }
+        marksBeforeStep.clear();
+    }
+
+    public Map<TopicPartition, Long> takeSeeks() {
+        return progress.takeSeeks(waiting.full());
+    }
+
+    /** Prepares to move the marks past records that are done, and past some that wait from here on. */
+    public Move move(List<SinkRecord> done, List<SinkRecord> later) {
+        return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
+    }
+
+    /**
+     * Prepares to move the marks past batches, none of whose records was left waiting before.
+     *
+     * @param ends the last record of each partition, and perhaps others
+     */
+    public Move movePast(List<SinkRecord> ends, List<List<SinkRecord>> batches) {
+        return offsets == null ? new Move(List.of(), List.of(), null) : new Move(ends, List.of(), batches);
+    }
+
+    /** Notes in a transaction that waiting records are done. Any task of the connector may do that. */
+    public void endWait(Handle handle, List<SinkRecord> records) {
+        if (offsets != null && !records.isEmpty()) {
+            records.stream()
+                    .collect(Collectors.groupingBy(
+                            Progress::partition,
+                            Collectors.mapping(SinkRecord::originalKafkaOffset, Collectors.toList())))
+                    .forEach((partition, ended) -> offsets.endWait(handle, partition, ended));
+        }
+    }
+
+    /** Compares all partitions with the database, and reads those again of which it lacks records. */
+    public void reload() {
+        if (offsets != null) {
+            waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));
+        }
+    }
+
+    private void reload(Map<TopicPartition, Stored> all) {
+        if (keyLogs != null) {
+            keyLogs.invalidate();
+        }
+        for (TopicPartition partition : progress.partitions()) {
+            Stored stored = storedOf(partition, all, progress.topicId(partition));
+            if (progress.hasGoneBack(partition, stored) && !progress.hasMarkOfOtherTopic(partition)) {
+                Code.INCOMPLETE_TARGET.warn(
+                        "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
+                                + " where the database stands; synchronous replication prevents that.",
+                        Term.table(partition.topic()),
+                        partition.partition());
+            }
+            if (progress.reload(partition, stored, waiting.offsets(partition))) {
+                drop(partition);
+            }
+        }
+        all.keySet().removeAll(progress.partitions());
+        if (!all.equals(others)) {
+            others = all;
+            waiting.noteActivity();
+        }
+    }
+
+    /** Returns the offsets that the worker is to read on from. Call it when a batch is done. */
+    public Map<TopicPartition, Long> endBatch() {
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        if (offsets != null && restarts != null) {
+            progress.partitions().forEach(partition -> forgetVanished(offsets, partition));
+            seeks.putAll(restarts.endBatch(this::reload));
+            seeks.keySet().forEach(waiting::drop);
+        }
+        seeks.putAll(takeSeeks());
+        return seeks;
+    }
+
+    public void onEndOfInput() {
+        if (restarts != null) {
+            restarts.onEndOfInput();
+        }
+    }
+
+    private void forgetVanished(SinkOffsets stored, TopicPartition partition) {
+        SortedSet<Long> vanished = progress.vanished(partition);
+        if (!vanished.isEmpty()) {
+            stored.forgetWaiting(partition, List.copyOf(vanished));
+            Code.UNVERIFIED.warn(
+                    "Topic {} partition {} has lost {} records that waited for a foreign key; unless compaction or a filter"
+                            + " has removed them, give the topic a longer retention.",
+                    Term.table(partition.topic()),
+                    partition.partition(),
+                    vanished.size());
+            vanished.clear();
+        }
+    }
+
+    /** Returns the offsets that the worker may commit: none beyond a record that is not written. */
+    public Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        Map<TopicPartition, OffsetAndMetadata> written = new HashMap<>(delivered);
+        written.replaceAll((partition, offset) -> {
+            SortedSet<Long> held = waiting.offsets(partition);
+            long limit = Math.min(progress.firstDropped(partition), held.isEmpty() ? Long.MAX_VALUE : held.first());
+            return limit < offset.offset() ? new OffsetAndMetadata(limit) : offset;
+        });
+        return written;
+    }
+}

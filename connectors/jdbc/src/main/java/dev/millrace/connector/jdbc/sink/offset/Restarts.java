@@ -1,0 +1,223 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.connector.jdbc.database.RecordDigest;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets.Stored;
+import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.ProblemException;
+import dev.millrace.rows.contract.problem.Term;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides about the partitions with a {@link StaleMark}. One is written from its beginning if no row can double: its records
+ * have keys, or its table is empty. Otherwise its first records must be those that the table has already, by their digest, and
+ * writing continues after them. No row is deleted.
+ */
+final class Restarts {
+
+    /** Compares the first records of a new topic with those of the old one. */
+    private final class Comparison {
+        final StaleMark stale;
+        final RecordDigest expected;
+        RecordDigest read = RecordDigest.EMPTY;
+        Mark position = Mark.at(0);
+
+        Comparison(StaleMark stale, RecordDigest expected) {
+            this.stale = stale;
+            this.expected = expected;
+        }
+
+        void add(SinkRecord record) {
+            if (!isComplete() && record.originalKafkaOffset() >= position.next() && !TableDescription.isAllOf(record)) {
+                read = read.plus(RecordDigest.of(record.value()));
+                position = Mark.after(record);
+                if (config.rowRules().isIdempotent(record) || (isComplete() && !read.equals(expected))) {
+                    throw refusal(stale);
+                }
+            }
+        }
+
+        boolean isComplete() {
+            return read.count() == expected.count();
+        }
+    }
+
+    private final JdbcSinkConfig config;
+    private final SinkOffsets offsets;
+    private final @Nullable KeyLogs keyLogs;
+    private final Progress progress;
+    private final Predicate<SinkRecord> hasEmptyTable;
+    private final Map<TopicPartition, Comparison> comparisons = new HashMap<>();
+    private boolean warnedOfOverwriting;
+    private boolean warnedOfComparing;
+
+    Restarts(
+            JdbcSinkConfig config,
+            SinkOffsets offsets,
+            @Nullable KeyLogs keyLogs,
+            Progress progress,
+            Predicate<SinkRecord> hasEmptyTable) {
+        this.config = config;
+        this.offsets = offsets;
+        this.keyLogs = keyLogs;
+        this.progress = progress;
+        this.hasEmptyTable = hasEmptyTable;
+    }
+
+    /**
+     * Takes the delivered records.
+     *
+     * @throws ConnectException when they differ from those that their table has
+     */
+    void compare(List<SinkRecord> records) {
+        for (int i = 0; i < records.size() && !comparisons.isEmpty(); i++) {
+            Comparison comparison = comparisons.get(Progress.partition(records.get(i)));
+            if (comparison != null) {
+                comparison.add(records.get(i));
+            }
+        }
+    }
+
+    /** Refuses the new topics that have ended with fewer records than their tables have. */
+    void onEndOfInput() {
+        if (!comparisons.isEmpty()) {
+            throw refusal(comparisons.values().iterator().next().stale);
+        }
+    }
+
+    void forget(TopicPartition partition) {
+        comparisons.remove(partition);
+    }
+
+    /**
+     * Replaces stale marks, and returns the offsets to read their partitions from.
+     *
+     * @param reload compares the task's marks with the database
+     * @throws ConnectException when rows would double
+     */
+    Map<TopicPartition, Long> endBatch(Runnable reload) {
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        List<StaleMark> harmless = new ArrayList<>();
+        List<StaleMark> doubling = new ArrayList<>();
+        for (StaleMark stale : progress.staleMarks()) {
+            if (!comparisons.containsKey(stale.partition())) {
+                (canBeginAgain(stale) ? harmless : doubling).add(stale);
+            }
+        }
+        beginAgain(harmless, seeks);
+        if (!doubling.isEmpty()) {
+            // Another task may have found the table empty, removed the marks of the topic, and written to it since.
+            reload.run();
+            doubling.retainAll(progress.staleMarks());
+            doubling.forEach(stale -> beginComparison(stale, seeks));
+        }
+        for (Comparison comparison : List.copyOf(comparisons.values())) {
+            if (comparison.isComplete()) {
+                continueAfter(comparison, seeks);
+            }
+        }
+        return seeks;
+    }
+
+    private boolean canBeginAgain(StaleMark stale) {
+        RecordDigest keyless = stale.mark().keyless();
+        if (keyless == null ? config.rowRules().isIdempotent(stale.evidence()) : keyless.count() == 0) {
+            warnOfOverwriting(stale);
+            return true;
+        }
+        return stale.mayBeOfOtherTopic() && hasEmptyTable.test(stale.evidence());
+    }
+
+    private void warnOfOverwriting(StaleMark stale) {
+        if (stale.cause() == StaleMark.Cause.LOST_RECORDS) {
+            Code.NEEDS_REPAIR.warn(
+                    "The target has records that its topics have lost, as on a restored server, so it may keep rows that the source has deleted;"
+                            + " run {} --repair",
+                    Term.VERIFY);
+        } else if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
+            warnedOfOverwriting = true;
+            Code.UNVERIFIED.warn(
+                    "The target has rows from an earlier run, server or topic. {} and any other new topic are written from"
+                            + " their beginning, so rows that the source has lost meanwhile may stay: {} finds them, and --repair removes them.",
+                    Term.topic(stale.partition().topic()),
+                    Term.VERIFY);
+        }
+    }
+
+    private void beginAgain(List<StaleMark> marks, Map<TopicPartition, Long> seeks) {
+        if (marks.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, @Nullable Long> removed = new HashMap<>();
+        Map<String, @Nullable String> topicIds = new HashMap<>();
+        for (StaleMark stale : marks) {
+            removed.put(stale.partition(), null);
+            if (!config.rowRules().isIdempotent(stale.evidence())) {
+                topicIds.put(stale.partition().topic(), progress.topicId(stale.partition()));
+            }
+        }
+        if (!topicIds.isEmpty()) {
+            // The other partitions of these topics would take the new rows for old ones.
+            offsets.read().forEach((partition, stored) -> {
+                if (Objects.requireNonNull(stored.mark()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
+                    removed.put(partition, null);
+                }
+            });
+        }
+        if (keyLogs != null) {
+            keyLogs.retire(log -> removed.containsKey(log.topicPartition()));
+        }
+        offsets.alter(removed);
+        for (StaleMark stale : marks) {
+            progress.open(stale.partition(), Stored.NOTHING, progress.topicId(stale.partition()));
+            seeks.put(stale.partition(), 0L);
+        }
+    }
+
+    private void beginComparison(StaleMark stale, Map<TopicPartition, Long> seeks) {
+        RecordDigest keyless = stale.mark().keyless();
+        if (keyless == null || !stale.mayBeOfOtherTopic() || stale.otherTable() != null || stale.hasWaitingRows()) {
+            throw refusal(stale);
+        }
+        if (!warnedOfComparing) {
+            warnedOfComparing = true;
+            Code.INCOMPLETE_TARGET.warn(
+                    "Table {}, and any other without a key whose topic was created again, keeps its rows and gets only the"
+                            + " records beyond them, if those before are the same; empty it to have all written again.",
+                    Term.table(stale.partition().topic()).as(table(stale)));
+        }
+        comparisons.put(stale.partition(), new Comparison(stale, keyless));
+        seeks.put(stale.partition(), 0L);
+    }
+
+    private void continueAfter(Comparison comparison, Map<TopicPartition, Long> seeks) {
+        TopicPartition partition = comparison.stale.partition();
+        String topicId = progress.topicId(partition);
+        Mark mark = comparison.position.with(topicId, comparison.read);
+        offsets.replace(partition, comparison.stale.mark(), mark);
+        comparisons.remove(partition);
+        progress.open(partition, new Stored(mark, Set.of(), null), topicId);
+        seeks.put(partition, mark.readFrom());
+    }
+
+    private ConnectException refusal(StaleMark stale) {
+        return new ProblemException(Problem.of(Code.STALE_OFFSETS, stale.explain(config.connector(), table(stale)))
+                .about(Term.table(stale.partition().topic())));
+    }
+
+    private String table(StaleMark stale) {
+        return config.rowRules().tables().of(stale.evidence()).toString();
+    }
+}

@@ -1,0 +1,479 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.RecordDigest;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Code;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the {@link Mark} of each partition in a table beside the rows. A mark moves in the transaction that writes the
+ * rows, and only from its last known value: a replaced task that has not noticed it can write no more.
+ *
+ * <p>A record that the mark has passed, and that waits for a foreign key, has a row of its own with the topic {@code
+ * TOPIC/OFFSET}. The transaction that writes the record deletes that row, so it too is written once.
+ */
+public final class SinkOffsets {
+
+    /** Another task has moved the offset, so the known offset and the batch are stale. */
+    public static final class MovedException extends RuntimeException {
+        private MovedException(TopicPartition partition) {
+            super(partition + " is written by another task too", null, false, false);
+        }
+    }
+
+    /**
+     * The state of a partition in the database.
+     *
+     * @param mark null when nothing of it has been written
+     * @param waiting the offsets before the mark whose records are not written
+     * @param otherTable the table that has the records before the mark, if the settings name another
+     */
+    record Stored(
+            @Nullable Mark mark,
+            Set<Long> waiting,
+            @Nullable String otherTable) {
+
+        static final Stored NOTHING = new Stored(null, Set.of(), null);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(SinkOffsets.class);
+
+    /** No topic has it in its name. */
+    private static final char WAITS_AT = '/';
+
+    private static final int OFFSETS_PER_STATEMENT = 500;
+
+    private static final List<Column> REQUIRED = List.of(
+            new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
+            new Column("TOPIC", Schema.STRING_SCHEMA, true),
+            new Column("KAFKA_PARTITION", Schema.INT32_SCHEMA, true),
+            new Column("NEXT_OFFSET", Schema.INT64_SCHEMA, false),
+            new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false));
+
+    /** A table of offsets may lack the last of these columns. Its marks then hold for any table, or for any topic of their name. */
+    private static final List<Column> OPTIONAL = Stream.of("TARGET_TABLE", "TOPIC_ID", "KEYLESS_DIGEST")
+            .map(name -> new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false))
+            .toList();
+
+    private static final List<Column> COLUMNS =
+            Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
+
+    private final Database database;
+    private final Dialect dialect;
+    private final JdbcSinkConfig config;
+    private final String connector;
+
+    /** The table's name and those of {@link #COLUMNS}, as they are in the database. */
+    private TableName table;
+
+    private List<String> columns = COLUMNS.stream().map(Column::name).toList();
+
+    private final KeptStatement markUpdate = new KeptStatement(this::updateOfMark);
+
+    public SinkOffsets(Database database, JdbcSinkConfig config) {
+        this.database = database;
+        this.dialect = config.dialect();
+        this.config = config;
+        this.table = config.offsetsTable();
+        this.connector = config.connector();
+    }
+
+    /**
+     * Creates the table if it is missing, and returns whether it was. A user without the right to create tables can
+     * use an administrator's; even IF NOT EXISTS needs that right.
+     */
+    public boolean createTable() {
+        boolean missing = !findTable();
+        if (missing) {
+            database.define(definition(database, config.offsetsTable(), COLUMNS), this::findTable);
+        }
+        if (missing && !findTable()) {
+            throw Code.INVALID_SETTING.error(
+                    "table {} was created and can't be found; see {exactly.once.table}", table);
+        }
+        if (columns.size() < COLUMNS.size() && config.tableRules().evolves()) {
+            addColumns();
+        }
+        return missing;
+    }
+
+    /** Uses the table as it is, and returns whether it exists. */
+    public boolean findTable() {
+        Catalog.Table found = database.catalog().find(config.offsetsTable());
+        if (found != null) {
+            table = found.name();
+            columns = names(found);
+            markUpdate.invalidate();
+        }
+        return found != null;
+    }
+
+    /** The sink works without these columns, so a missing right or a lock does not stop it. */
+    private void addColumns() {
+        for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
+            try {
+                database.define(addition(column));
+            } catch (JdbiException e) {
+                LOG.info("column not added: table={} column={} error={}", table, column.name(), database.explain(e));
+            }
+        }
+        findTable();
+    }
+
+    private String addition(Column column) {
+        try {
+            return dialect.engine().addColumn(table, folded(database, column), ZoneOffset.UTC);
+        } catch (ValueException e) {
+            throw new IllegalStateException("these columns have no defaults", e);
+        }
+    }
+
+    private static List<String> names(Catalog.Table found) {
+        List<String> names = new ArrayList<>();
+        for (Column column : COLUMNS) {
+            String name = Catalog.match(column.name(), found.columns().keySet());
+            if (name != null) {
+                names.add(name);
+            } else if (OPTIONAL.contains(column)) {
+                break;
+            } else {
+                throw Code.INVALID_SETTING.error(
+                        "table {} has no column {}, which it needs for offsets; name another table with {exactly.once.table}",
+                        found.name(),
+                        column.name());
+            }
+        }
+        return names;
+    }
+
+    /** Returns the statement that creates one of the sink's own tables. */
+    public static String definition(Database database, TableName name, List<Column> unfolded) {
+        try {
+            List<Column> columns =
+                    unfolded.stream().map(column -> folded(database, column)).toList();
+            return database.dialect()
+                    .engine()
+                    .createTable(
+                            new TableName(name.parts().stream()
+                                    .map(database.catalog()::folded)
+                                    .toList()),
+                            columns,
+                            columns.stream().filter(Column::key).toList(),
+                            ZoneOffset.UTC);
+        } catch (ValueException e) {
+            throw new IllegalStateException("these columns have no defaults", e);
+        }
+    }
+
+    private static Column folded(Database database, Column column) {
+        return new Column(database.catalog().folded(column.name()), column.type(), column.key());
+    }
+
+    /** Returns the connectors that have read one of this one's topics, by their ids. Those are of the same cluster. */
+    public Set<String> peers() {
+        int idAt = REQUIRED.size() + 1;
+        if (columns.size() <= idAt) {
+            return Set.of();
+        }
+        String query = "SELECT DISTINCT %2$s FROM %1$s WHERE %3$s IN (SELECT %3$s FROM %1$s WHERE %2$s = ?)"
+                .formatted(dialect.quote(table), dialect.quote(columns.get(0)), dialect.quote(columns.get(idAt)));
+        return database.call(
+                handle -> handle.select(query, connector).mapTo(String.class).set());
+    }
+
+    private List<String> key() {
+        return columns.subList(0, 3);
+    }
+
+    /** Returns this table as the place for notes; null if it lacks a column for their text. */
+    public TableNotes.@Nullable Store notesStore() {
+        return columns.size() > REQUIRED.size()
+                ? new TableNotes.Store(
+                        table,
+                        Stream.concat(columns.stream().limit(4), Stream.of(columns.get(REQUIRED.size())))
+                                .toList())
+                : null;
+    }
+
+    /** Returns null unless the sink keeps track of its keys. */
+    public @Nullable KeyLogs keyLogs() {
+        TableNotes.Store store = notesStore();
+        return store != null && config.deletesFormerRows() ? new KeyLogs(database, store, connector) : null;
+    }
+
+    public @Nullable RetiredRows retiredRows() {
+        TableNotes.Store store = notesStore();
+        return store == null ? null : new RetiredRows(database, store, connector);
+    }
+
+    private String target(String topic) {
+        return config.rowRules().tables().spelling(topic);
+    }
+
+    /** Returns the values of the columns after the key. */
+    private List<@Nullable Object> values(TopicPartition partition, Mark mark) {
+        RecordDigest keyless = mark.keyless();
+        List<@Nullable Object> all = Arrays.<@Nullable Object>asList(
+                mark.next(),
+                mark.timestamp(),
+                target(partition.topic()),
+                mark.topicId(),
+                keyless == null ? null : keyless.text());
+        return new ArrayList<>(all.subList(0, columns.size() - key().size()));
+    }
+
+    /** Reads one of the {@link #OPTIONAL} columns from a row without the connector's name. */
+    private @Nullable String optional(ResultSet row, int index) throws SQLException {
+        return REQUIRED.size() + index < columns.size() ? row.getString(REQUIRED.size() + index) : null;
+    }
+
+    /** Returns the state of each partition that the connector has written. */
+    public Map<TopicPartition, Stored> read() {
+        return database.call(this::read);
+    }
+
+    private Map<TopicPartition, Stored> read(Handle handle) {
+        String query = dialect.select(table, columns.subList(1, columns.size()), columns.subList(0, 1));
+        Map<TopicPartition, Set<Long>> waiting = new HashMap<>();
+        return handle.select(query, connector).reduceResultSet(new HashMap<>(), (stored, row, context) -> {
+            String name = row.getString(1);
+            int end = name.indexOf(WAITS_AT);
+            var partition = new TopicPartition(end < 0 ? name : name.substring(0, end), row.getInt(2));
+            Set<Long> offsets = waiting.computeIfAbsent(partition, absent -> new HashSet<>());
+            if (end >= 0) {
+                offsets.add(row.getLong(3));
+                return stored;
+            }
+            Long timestamp = row.getObject(4) == null ? null : row.getLong(4);
+            var mark = new Mark(row.getLong(3), timestamp, optional(row, 1), RecordDigest.parse(optional(row, 2)));
+            String written = optional(row, 0);
+            stored.put(partition, new Stored(mark, offsets, target(name).equals(written) ? null : written));
+            return stored;
+        });
+    }
+
+    /** Returns the offsets before which all records are written; none while a record waits. */
+    public Map<TopicPartition, Long> written() {
+        Map<TopicPartition, Stored> all = read();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        all.forEach((partition, stored) ->
+                offsets.put(partition, Objects.requireNonNull(stored.mark()).next()));
+        return all.values().stream().allMatch(stored -> stored.waiting().isEmpty()) ? offsets : Map.of();
+    }
+
+    /** Notes waiting records in the transaction that moves the marks past them. */
+    void beginWait(Handle handle, List<SinkRecord> records) throws SQLException {
+        if (records.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement batch =
+                handle.getConnection().prepareStatement(dialect.insert(table, columns.subList(0, 4)))) {
+            for (SinkRecord record : records) {
+                batch.setString(1, connector);
+                batch.setString(2, record.originalTopic() + WAITS_AT + record.originalKafkaOffset());
+                batch.setInt(3, record.originalKafkaPartition());
+                batch.setLong(4, record.originalKafkaOffset());
+                batch.addBatch();
+            }
+            batch.executeBatch();
+        }
+    }
+
+    /**
+     * Removes waiting records in the transaction that writes them.
+     *
+     * @throws MovedException when another task has written one
+     */
+    void endWait(Handle handle, TopicPartition partition, List<Long> offsets) {
+        if (deleteWaiting(handle, partition, offsets) != offsets.size()) {
+            throw new MovedException(partition);
+        }
+    }
+
+    void forgetWaiting(TopicPartition partition, List<Long> offsets) {
+        database.transaction(handle -> deleteWaiting(handle, partition, offsets));
+    }
+
+    private int deleteWaiting(Handle handle, TopicPartition partition, List<Long> offsets) {
+        return dialect.countsRowsOfBatches()
+                ? deleteEach(handle, partition, offsets)
+                : deleteByLists(handle, partition, offsets);
+    }
+
+    /** For a list of keys, PostgreSQL would compare each row of the connector with each key. */
+    private int deleteEach(Handle handle, TopicPartition partition, List<Long> offsets) {
+        try (PreparedBatch batch = handle.prepareBatch(dialect.delete(table, key()))) {
+            offsets.forEach(
+                    offset -> batch.add(connector, partition.topic() + WAITS_AT + offset, partition.partition()));
+            return IntStream.of(batch.execute()).sum();
+        }
+    }
+
+    private int deleteByLists(Handle handle, TopicPartition partition, List<Long> offsets) {
+        List<String> key = List.of(columns.get(0), columns.get(2), columns.get(1));
+        int deleted = 0;
+        for (int from = 0; from < offsets.size(); from += OFFSETS_PER_STATEMENT) {
+            List<Long> some = offsets.subList(from, Math.min(offsets.size(), from + OFFSETS_PER_STATEMENT));
+            List<Object> values = new ArrayList<>(List.of(connector, partition.partition()));
+            some.forEach(offset -> values.add(partition.topic() + WAITS_AT + offset));
+            deleted += handle.execute(dialect.deleteAny(table, key, some.size()), values.toArray());
+        }
+        return deleted;
+    }
+
+    /**
+     * Moves marks in the transaction of the rows, in one round trip where the driver counts that. Jdbi would take as long as the rows of a
+     * small transaction.
+     *
+     * @param from the last known marks; null for none
+     * @throws MovedException when the table has another one
+     */
+    void move(Handle handle, Function<TopicPartition, @Nullable Mark> from, Map<TopicPartition, Mark> to)
+            throws SQLException {
+        List<TopicPartition> batched = new ArrayList<>();
+        markUpdate.use(handle.getConnection(), update -> {
+            for (Map.Entry<TopicPartition, Mark> mark : to.entrySet()) {
+                TopicPartition partition = mark.getKey();
+                Mark known = from.apply(partition);
+                if (known == null) {
+                    insert(handle, partition, mark.getValue());
+                    continue;
+                }
+                List<@Nullable Object> values = values(partition, mark.getValue());
+                values.addAll(List.of(connector, partition.topic(), partition.partition(), known.next()));
+                for (int i = 0; i < values.size(); i++) {
+                    update.setObject(i + 1, values.get(i));
+                }
+                if (to.size() > 1 && dialect.countsRowsOfBatches()) {
+                    update.addBatch();
+                    batched.add(partition);
+                } else if (update.executeUpdate() != 1) {
+                    throw new MovedException(partition);
+                }
+            }
+            int[] counts = batched.isEmpty() ? new int[0] : update.executeBatch();
+            for (int i = 0; i < counts.length; i++) {
+                if (counts[i] != 1) {
+                    throw new MovedException(batched.get(i));
+                }
+            }
+        });
+    }
+
+    private String updateOfMark() {
+        return dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
+    }
+
+    /** Moves a mark without any rows, unless another task has moved it. The next write then notices that. */
+    void replace(TopicPartition partition, Mark from, Mark to) {
+        try {
+            database.transaction(handle -> move(handle, any -> from, Map.of(partition, to)));
+        } catch (MovedException e) {
+            LOG.debug("mark not replaced: error={}", e.getMessage());
+        }
+    }
+
+    /** Rolls back the transactions of lost workers, which lock their marks. Returns whether there was one. */
+    public boolean endIdleTransactions() {
+        String query = dialect.endIdleTransactions();
+        if (query == null || config.idleTimeoutMs() == 0) {
+            return false;
+        }
+
+        return !database.call(handle -> handle.createQuery(query)
+                        .bind(0, table.schema())
+                        .bind(1, table.table())
+                        .bind(2, config.idleTimeoutMs())
+                        .mapTo(Boolean.class)
+                        .list())
+                .isEmpty();
+    }
+
+    /** Returns whether records of a topic are written, and not those of an earlier one of its name. */
+    public boolean hasMark(String topic, @Nullable String topicId) {
+        return read().entrySet().stream()
+                .anyMatch(stored -> stored.getKey().topic().equals(topic)
+                        && !Objects.requireNonNull(stored.getValue().mark()).isOfOtherTopicThan(topicId));
+    }
+
+    /** Has all partitions of a topic written from their beginning. */
+    public void rewind(Handle handle, String topic) {
+        read(handle).forEach((partition, stored) -> {
+            if (partition.topic().equals(topic)) {
+                alter(handle, partition, stored, config.startsAtBeginning() ? null : Long.valueOf(0));
+            }
+        });
+    }
+
+    /** Has partitions written from their beginning if their marks are those of an earlier topic. */
+    public void rewindNewTopics(Collection<TopicPartition> partitions, Map<String, String> topicIds) {
+        read().forEach((partition, stored) -> {
+            if (partitions.contains(partition)
+                    && Objects.requireNonNull(stored.mark()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
+                replace(partition, stored.mark(), Mark.at(0));
+            }
+        });
+    }
+
+    /** Sets offsets on request; null removes the partition's. */
+    public void alter(Map<TopicPartition, @Nullable Long> offsets) {
+        database.transaction(handle -> {
+            Map<TopicPartition, Stored> stored = read(handle);
+            offsets.forEach((partition, offset) ->
+                    alter(handle, partition, stored.getOrDefault(partition, Stored.NOTHING), offset));
+        });
+    }
+
+    private void alter(Handle handle, TopicPartition partition, Stored stored, @Nullable Long offset) {
+        handle.execute(dialect.delete(table, key()), connector, partition.topic(), partition.partition());
+        deleteWaiting(handle, partition, List.copyOf(stored.waiting()));
+        if (offset != null) {
+            insert(handle, partition, Mark.at(offset));
+        }
+    }
+
+    private void insert(Handle handle, TopicPartition partition, Mark to) {
+        List<@Nullable Object> values = values(partition, to);
+        values.addAll(0, List.of(connector, partition.topic(), partition.partition()));
+        try {
+            handle.execute(dialect.insert(table, columns), values.toArray());
+        } catch (JdbiException e) {
+            if (database.kindOf(e) == FailureKind.DUPLICATE_KEY) {
+                throw new MovedException(partition);
+            }
+            throw e;
+        }
+    }
+}

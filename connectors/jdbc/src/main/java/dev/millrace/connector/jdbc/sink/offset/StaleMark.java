@@ -1,0 +1,84 @@
+package dev.millrace.connector.jdbc.sink.offset;
+
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A mark at which a partition can't continue.
+ *
+ * @param evidence the record that has shown it
+ * @param otherTable the table of the mark, if the settings name another
+ * @param hasWaitingRows whether some records before the mark are not written
+ */
+record StaleMark(
+        Cause cause,
+        Mark mark,
+        SinkRecord evidence,
+        @Nullable String otherTable,
+        boolean hasWaitingRows) {
+
+    enum Cause {
+        /** The topic was deleted and created again, or the cluster is another one. */
+        OTHER_TOPIC,
+        /** The topic has the same id, and has lost its last records, as in a power failure. */
+        LOST_RECORDS,
+        /** One of the two: the topic ends before the mark, and its id is unknown. */
+        SHORTER_TOPIC,
+        OTHER_TABLE
+    }
+
+    TopicPartition partition() {
+        return Progress.partition(evidence);
+    }
+
+    boolean mayBeOfOtherTopic() {
+        return cause == Cause.OTHER_TOPIC || cause == Cause.SHORTER_TOPIC;
+    }
+
+    /** Returns the cause and the remedy, for records that are inserted. */
+    Text explain(String connector, String table) {
+        String topic =
+                "topic " + partition().topic() + " partition " + partition().partition();
+        long last = mark.next() - 1;
+        String offsets = " /connectors/" + connector + "/offsets";
+        Text again = Text.of(
+                "to write its records, empty table " + table + " and start again",
+                Term.of(Term.Kind.FILE_ADVICE, "; to add them to the rows that are there, ", ""),
+                Term.of(Term.Kind.RENAME, "rename the connector, or reset its offsets (DELETE" + offsets + ")", ""));
+        Text onward = Text.format(
+                "set the connector's offset to the topic's end ({})",
+                Term.of(Term.Kind.SET_OFFSETS, "PATCH" + offsets, ""));
+        return switch (cause) {
+            case OTHER_TOPIC ->
+                Text.format(
+                        "{} is not the one whose records up to offset {} are in the database: it was deleted and created again,"
+                                + " as by --fresh, and rows without a key would double; {}",
+                        topic,
+                        last,
+                        again);
+            case LOST_RECORDS ->
+                Text.format(
+                        "{} has lost records up to offset {}, which are in the database, as in a crash; {}",
+                        topic,
+                        last,
+                        onward);
+            case SHORTER_TOPIC ->
+                Text.of(
+                        topic + " ends before offset " + last
+                                + ", up to which the database has its records. If it was deleted and created again, as by --fresh: ",
+                        again,
+                        ". If it lost its last records in a crash, ",
+                        onward);
+            case OTHER_TABLE ->
+                Text.format(
+                        "{} was written to table {} up to offset {}, and the settings name another table: restore"
+                                + " {table.name.format}, or set {exactly.once.table} to a new table to write these records again",
+                        topic,
+                        otherTable,
+                        last);
+        };
+    }
+}

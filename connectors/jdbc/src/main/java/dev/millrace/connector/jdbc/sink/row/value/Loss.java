@@ -1,0 +1,47 @@
+package dev.millrace.connector.jdbc.sink.row.value;
+
+import dev.millrace.rows.contract.problem.Text;
+
+/** The changes of a value that get a warning instead of a refusal. */
+public enum Loss {
+    ROUNDING(true, "is a binary fraction that the column rounds; widen the column, or send decimals"),
+    REPEATED_HOUR(
+            true,
+            "is in the hour that {db.timezone} repeats, where its local time equals that of an hour before;"
+                    + " use a column with time zone, or {db.timezone=UTC}"),
+    JSON_NUMBER(false, "is a document with a number of more than 15 digits, which MySQL rounds; use a LONGTEXT column"),
+    BASE64(
+            false,
+            "is text that is decoded as Base64, since the column holds bytes;"
+                    + " use a text column to keep it as it is, or give its field the type bytes"),
+    QUOTED_TEXT(
+            false,
+            "is a string of JSON, so the text column gets it in quotes, unlike any earlier text;"
+                    + " use a JSON column, and write all rows again"),
+    /** Gets no warning: in a column of numbers that the user has made, this is the text's meaning. */
+    TEXT_AS_NUMBER(false, ""),
+    /** The two zeros are one key in every database. */
+    NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
+
+    private final boolean mergesKeys;
+    private final String template;
+
+    Loss(boolean mergesKeys, String template) {
+        this.mergesKeys = mergesKeys;
+        this.template = template;
+    }
+
+    public boolean mergesKeys() {
+        return mergesKeys;
+    }
+
+    /** Returns cause and remedy, which go on from the column's name. */
+    public Text description() {
+        return Text.format(template);
+    }
+
+    /** Returns whether a wider column would keep the value. */
+    public boolean isOfNarrowColumn() {
+        return this == ROUNDING || this == JSON_NUMBER || this == TEXT_AS_NUMBER;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.millrace.connector.jdbc.sink.verify;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.OwnTables;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.TargetFigures;
+import dev.millrace.rows.contract.problem.Code;
+import java.sql.PreparedStatement;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the readers of the target how fresh its tables are, in a table beside that of the offsets. Task's thread only. */
+final class FreshnessTable {
+    private static final List<Column> COLUMNS = List.of(
+            new Column("TABLE_NAME", Schema.STRING_SCHEMA, true),
+            new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
+            new Column("AS_OF", Schema.INT64_SCHEMA, false));
+
+    /** An idle sink changes 20 rows a second at most. */
+    private static final long PAUSE_MS_PER_ROW = 50;
+
+    private record Row(String table, String connector) {}
+
+    private final Database database;
+    private final JdbcSinkConfig config;
+    private final SinkOffsets offsets;
+    private Catalog.@Nullable Table found;
+    private long dueMs = Long.MIN_VALUE;
+
+    FreshnessTable(Database database, JdbcSinkConfig config, SinkOffsets offsets) {
+        this.offsets = offsets;
+        this.database = database;
+        this.config = config;
+    }
+
+    /** A table keeps its row while the figures lack the time of one of its topics. */
+    void update(Map<TableName, Set<String>> tables, TargetFigures figures, long nowMs) {
+        if (nowMs < dueMs) {
+            return;
+        }
+        Map<String, Long> seconds = secondsOf(tables, Objects.requireNonNullElse(figures.freshness(), Map.of()));
+        if (seconds.isEmpty()) {
+            return;
+        }
+        dueMs = nowMs + seconds.size() * PAUSE_MS_PER_ROW;
+        Catalog.Table own = found == null ? prepare() : found;
+        found = null; // After a failure, the table is looked up again.
+        List<TableColumn> columns = List.copyOf(own.columns().values());
+        String upsert = database.dialect().upsert(own.name(), columns.subList(0, 2), columns.subList(2, 3));
+        database.transaction(handle -> {
+            try (PreparedStatement batch = handle.getConnection().prepareStatement(upsert)) {
+                for (Map.Entry<String, Long> table : seconds.entrySet()) {
+                    batch.setString(1, table.getKey());
+                    batch.setString(2, config.connector());
+                    batch.setLong(3, table.getValue());
+                    batch.addBatch();
+                }
+                batch.executeBatch();
+            }
+        });
+        removeObsoleteRows(own, seconds.keySet(), figures);
+        found = own;
+    }
+
+    private static Map<String, Long> secondsOf(Map<TableName, Set<String>> tables, Map<String, Long> asOfMs) {
+        Map<String, Long> seconds = new TreeMap<>();
+        tables.forEach((table, topics) -> {
+            if (asOfMs.keySet().containsAll(topics)) {
+                topics.forEach(
+                        topic -> seconds.merge(table.toString(), asOfMs.getOrDefault(topic, 0L) / 1_000, Math::min));
+            }
+        });
+        return seconds;
+    }
+
+    private void removeObsoleteRows(Catalog.Table own, Set<String> current, TargetFigures figures) {
+        Set<Row> others = database.call(
+                handle -> handle.select("SELECT * FROM " + database.dialect().quote(own.name()))
+                        .map((row, context) -> new Row(row.getString(1), row.getString(2)))
+                        .filter(row -> !current.contains(row.table) || !row.connector.equals(config.connector()))
+                        .set());
+        String delete = database.dialect()
+                .delete(own.name(), List.copyOf(own.columns().keySet()).subList(0, 2));
+        // Earlier releases have written rows for shadow tables.
+        Stream<Row> ofShadows = others.stream().filter(row -> row.table.contains(OwnTables.SHADOW_PREFIX));
+        Stream.of(ofShadows, ofDroppedTables(others, figures), ofFormerSinks(others, current, figures))
+                .flatMap(rows -> rows)
+                .forEach(row -> database.transaction(handle -> handle.execute(delete, row.table, row.connector)));
+    }
+
+    private Stream<Row> ofDroppedTables(Set<Row> rows, TargetFigures figures) {
+        return database.terms().tables().entrySet().stream()
+                .filter(table -> rows.contains(new Row(table.getKey().toString(), config.connector())))
+                .filter(table -> table.getValue().stream().noneMatch(figures.rows()::containsKey))
+                .filter(table -> database.catalog().find(table.getKey()) == null)
+                .map(table -> new Row(table.getKey().toString(), config.connector()));
+    }
+
+    /** Returns the rows of deleted sinks whose tables this one has taken over. Sinks of other clusters may write the same tables. */
+    private Stream<Row> ofFormerSinks(Set<Row> rows, Set<String> current, TargetFigures figures) {
+        List<Row> unknown = rows.stream()
+                .filter(row ->
+                        current.contains(row.table) && !figures.connectors().contains(row.connector))
+                .toList();
+        Set<String> peers = unknown.isEmpty() ? Set.of() : offsets.peers();
+        return unknown.stream().filter(row -> peers.contains(row.connector));
+    }
+
+    /** Finds or creates the table. */
+    private Catalog.Table prepare() {
+        Catalog catalog = database.catalog();
+        TableName name = TableName.in(config.offsetsTable().schema(), OwnTables.FRESHNESS);
+        if (catalog.find(name) == null) {
+            database.define(SinkOffsets.definition(database, name, COLUMNS), () -> catalog.find(name) != null);
+        }
+        Catalog.Table table = catalog.find(name);
+        if (table == null
+                || !table.columns().keySet().stream()
+                        .map(column -> column.toUpperCase(Locale.ROOT))
+                        .toList()
+                        .equals(COLUMNS.stream().map(Column::name).toList())) {
+            throw Code.TABLE_MISMATCH.error("table {} has other columns; drop it", name);
+        }
+        return table;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.millrace.connector.jdbc.sink.verify;
+
+import dev.millrace.connector.jdbc.sink.offset.KeyLogs;
+import dev.millrace.connector.jdbc.sink.offset.KeySet;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.connect.verify.TargetRepair;
+import dev.millrace.rows.connect.verify.TargetRow;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes the rows of a table whose keys are in a retired log of {@link KeyLogs}, and in no live one. */
+final class JdbcFormerRows implements FormerRows {
+
+    private final JdbcTarget target;
+    private final KeyLogs logs;
+    private final List<KeyLogs.Log> retired;
+    private final KeyLogs.Origin origin;
+    private @Nullable KeySet candidates;
+    private long formerCount;
+    private List<KeyLogs.End> checkedEnds = List.of();
+
+    /** @param retired the logs of one topic id, table and key */
+    JdbcFormerRows(JdbcTarget target, KeyLogs logs, List<KeyLogs.Log> retired) {
+        this.target = target;
+        this.logs = logs;
+        this.retired = retired;
+        this.origin = retired.get(0).origin();
+    }
+
+    @Override
+    public String topic() {
+        return origin.topic();
+    }
+
+    @Override
+    public String topicId() {
+        return origin.topicId();
+    }
+
+    @Override
+    public String table() {
+        return new TableName(origin.table()).toString();
+    }
+
+    @Override
+    public boolean hasOtherInput(long checksum) {
+        return logs.inputs().getOrDefault(topicId(), checksum) != checksum;
+    }
+
+    private KeySet candidates() {
+        if (candidates == null) {
+            candidates = target.query(handle -> keys(handle, retired));
+            formerCount = candidates.size();
+        }
+        return candidates;
+    }
+
+    @Override
+    public void keep(TargetRow row) {
+        candidates().remove(hash(row));
+    }
+
+    @Override
+    public boolean areMostlyMissing() {
+        candidates = new KeySet(candidates().stream().toArray()); // Frees the memory of the kept keys.
+        return candidates.size() > formerCount / 2;
+    }
+
+    @Override
+    public boolean areAnyMissing() {
+        return candidates().size() > 0 || hasOverflowed();
+    }
+
+    private boolean hasOverflowed() {
+        return target.query(handle -> Stream.concat(retired.stream(), live(handle).stream())
+                .anyMatch(log -> logs.hasOverflowed(handle, log)));
+    }
+
+    @Override
+    public Removal remove() {
+        if (hasOverflowed()) {
+            return new Removal(0, "it has too many keys to keep track of");
+        }
+        if (candidates().size() == 0) {
+            return new Removal(0, null);
+        }
+        if (!hasLiveKeysAsWritten()) {
+            return new Removal(0, "its keys differ from those that were written");
+        }
+        long found = removeOnce();
+        long left = found;
+        // With a foreign key within the table, each pass frees the parents of the rows that it deletes.
+        for (long before = Long.MAX_VALUE; left > 0 && left < before; left = removeOnce()) {
+            before = left;
+        }
+        return new Removal(found - left, left == 0 ? null : "other rows refer to them, or the database refuses");
+    }
+
+    /**
+     * Returns whether the table shows each live key as the sink wrote it. If the database ignores case, an upsert of {@code A} leaves the
+     * key {@code a}, and that current row would look like a former one.
+     */
+    private boolean hasLiveKeysAsWritten() {
+        if (!target.query(this::live).stream()
+                .allMatch(log -> log.origin().key().equals(origin.key()))) {
+            return false;
+        }
+        KeySet missing = target.query(this::liveKeys);
+        target.readKeys(origin, row -> missing.remove(hash(row)));
+        // The tasks may have deleted rows during the reading.
+        return missing.stream().noneMatch(target.query(this::liveKeys)::contains);
+    }
+
+    /** Returns the number of rows that it has tried to delete. */
+    private long removeOnce() {
+        target.query(this::liveKeys).stream().forEach(candidates()::remove);
+        var found = new AtomicLong();
+        try (TargetRepair repair = target.repair(this::requireUnwritten)) {
+            target.readKeys(origin, row -> {
+                if (candidates().contains(hash(row))) {
+                    found.incrementAndGet();
+                    repair.remove(row);
+                }
+            });
+            repair.finish();
+        }
+        return found.get();
+    }
+
+    /** Locks the tasks out of a transaction of deletes, and fails it if they have written one of its keys again. */
+    private void requireUnwritten(Handle handle) {
+        logs.lock(handle);
+        List<KeyLogs.End> ends = live(handle).stream()
+                .flatMap(log -> logs.end(handle, log).stream())
+                .toList();
+        if (!ends.equals(checkedEnds) && liveKeys(handle).stream().anyMatch(candidates()::contains)) {
+            throw new ConnectException("a former row of table " + table() + " has just been written again");
+        }
+        checkedEnds = ends;
+    }
+
+    /** Returns the table's logs of present topics, also those of other connectors. */
+    private List<KeyLogs.Log> live(Handle handle) {
+        return logs.all(handle).stream()
+                .filter(log -> log.origin().table().equals(origin.table()) && !log.isRetired())
+                .toList();
+    }
+
+    private KeySet liveKeys(Handle handle) {
+        return keys(handle, live(handle));
+    }
+
+    private KeySet keys(Handle handle, List<KeyLogs.Log> some) {
+        return new KeySet(
+                some.stream().flatMapToLong(log -> logs.keys(handle, log)).toArray());
+    }
+
+    private static long hash(TargetRow row) {
+        return KeySet.hash(row.values(), row.layout().keys());
+    }
+
+    @Override
+    public void forget() {
+        logs.forget(retired::contains);
+    }
+}

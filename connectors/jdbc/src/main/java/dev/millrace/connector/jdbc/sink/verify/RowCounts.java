@@ -1,0 +1,138 @@
+package dev.millrace.connector.jdbc.sink.verify;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.common.TopicPartition;
+
+/** Counts the rows of tables in a small share of the task's time, and has each count checked for the changes of others. Task's thread only. */
+final class RowCounts {
+    /** Beyond this, a server's own estimate stands in. */
+    private static final long EXACT_MAX = 100_000;
+
+    private static final long WITHOUT_ESTIMATE_MAX = 1_000_000;
+
+    private static final MathContext ESTIMATE_DIGITS = new MathContext(2);
+    private static final long ROUND_MS_MAX = 100;
+
+    /** Counting takes at most 2 % of a busy task's time, and far less of an idle one's: thousands of idle tables must not keep a core busy. */
+    private static final int PAUSE_PER_WORK = 50;
+
+    private static final int IDLE_PAUSE_PER_WORK = 400;
+    private static final long PAUSE_MS_MAX = 20_000;
+
+    /** Others may change a table too, and a server renews its estimate some time after a change. */
+    private static final int UNCHANGED_PER_ROUND = 30;
+
+    /**
+     * @param version the sum of its topics' offsets at that time
+     * @param rows negative if unknown
+     */
+    record Count(long version, long rows, long atMs) {
+        static final Count NONE = new Count(-1, -1, Long.MIN_VALUE);
+
+        /** Returns whether more rows have gone since this count than records have come. An estimate may be twice too high. */
+        boolean hasLostRowsBy(Count later) {
+            long surely = rows > EXACT_MAX ? rows / 2 : rows;
+            return later.rows >= 0 && later.version >= version && surely - later.rows > later.version - version;
+        }
+    }
+
+    private final Database database;
+    private final SinkOffsets offsets;
+    private final LongSupplier clockMs;
+    private final ForeignChanges changes;
+    private final Map<TableName, Count> counts = new HashMap<>();
+    private Map<TopicPartition, Long> lastWritten = Map.of();
+    private long dueMs = Long.MIN_VALUE;
+
+    RowCounts(Database database, SinkOffsets offsets, LongSupplier clockMs, ForeignChanges changes) {
+        this.changes = changes;
+        this.database = database;
+        this.offsets = offsets;
+        this.clockMs = clockMs;
+    }
+
+    /** Counts some tables, and returns the last known rows by topic. */
+    Map<String, Long> update(Map<TableName, Set<String>> tables) {
+        long startMs = clockMs.getAsLong();
+        if (startMs >= dueMs) {
+            Map<TopicPartition, Long> written = offsets.written();
+            countOldest(tables, versionsAt(written), startMs + ROUND_MS_MAX);
+            int pausePerWork = written.equals(lastWritten) ? IDLE_PAUSE_PER_WORK : PAUSE_PER_WORK;
+            lastWritten = written;
+            dueMs = startMs + Math.min(PAUSE_MS_MAX, pausePerWork * (clockMs.getAsLong() - startMs));
+        }
+        Map<String, Long> rows = new HashMap<>();
+        tables.forEach((table, topics) -> {
+            if (last(table).rows >= 0) {
+                topics.forEach(topic -> rows.merge(topic, last(table).rows, Long::sum));
+            }
+        });
+        return rows;
+    }
+
+    private void countOldest(Map<TableName, Set<String>> tables, ToLongFunction<Set<String>> versions, long untilMs) {
+        int unchanged = 0;
+        for (TableName table : tables.keySet().stream()
+                .sorted(Comparator.comparingLong(each -> last(each).atMs))
+                .toList()) {
+            Set<String> topics = tables.getOrDefault(table, Set.of());
+            long version = versions.applyAsLong(topics);
+            Count before = last(table);
+            if (version == before.version && ++unchanged > UNCHANGED_PER_ROUND) {
+                continue;
+            }
+            long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
+            // Another task may have deleted the rows during the count.
+            long versionAfter =
+                    rows < before.rows ? versionsAt(offsets.written()).applyAsLong(topics) : version;
+            changes.check(table, topics, before, new Count(versionAfter, rows, clockMs.getAsLong()));
+            counts.put(table, new Count(version, rows, clockMs.getAsLong()));
+            if (clockMs.getAsLong() >= untilMs) {
+                return;
+            }
+        }
+    }
+
+    private static ToLongFunction<Set<String>> versionsAt(Map<TopicPartition, Long> offsets) {
+        Map<String, Long> written = new HashMap<>();
+        offsets.forEach((partition, next) -> written.merge(partition.topic(), next, Long::sum));
+        return topics -> topics.stream()
+                .mapToLong(topic -> written.getOrDefault(topic, 0L))
+                .sum();
+    }
+
+    private Count last(TableName table) {
+        return counts.getOrDefault(table, Count.NONE);
+    }
+
+    private long count(TableName table) {
+        String estimation = database.dialect().reading().rowEstimateQuery();
+        String name = database.dialect().quote(table);
+        long limit = estimation == null ? WITHOUT_ESTIMATE_MAX : EXACT_MAX;
+        long estimate = estimation == null || table.schema() == null
+                ? -1
+                : number(estimation, table.parts().toArray());
+        if (estimate > EXACT_MAX) {
+            return BigDecimal.valueOf(estimate).round(ESTIMATE_DIGITS).longValue();
+        }
+        long first =
+                number("SELECT COUNT(*) FROM (SELECT 1 AS one FROM " + name + " LIMIT " + (limit + 1) + ") first_rows");
+        return first > limit ? -1 : first;
+    }
+
+    private long number(String query, Object... values) {
+        return database.call(
+                        handle -> handle.select(query, values).mapTo(Long.class).findFirst())
+                .orElse(-1L);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.row.KeylessRows;
+import dev.millrace.connector.support.RefusedRecord;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.OffsetSet;
+import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.ErrantRecordReporter;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the records that can't be written to the worker, or fails the task where the worker takes none. */
+public final class BadRecords {
+
+    private static final Text OR_TOLERATE = Text.format(", or set {tolerance} to set such records aside");
+    private static final Term CORRECT = Term.of(Term.Kind.CORRECT_ROW, "correct the record or the table", "");
+
+    private final SinkTaskContext context;
+    private final JdbcSinkConfig config;
+    private final @Nullable ErrantRecordReporter reporter;
+
+    /** Those of unfinished batches. Workers deliver the same objects again. */
+    private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** Those of an unfinished step, whose records are converted again for each attempt. */
+    private OffsetSet leftOut = new OffsetSet();
+
+    public BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
+        this.context = context;
+        this.config = config;
+        this.reporter = context.errantRecordReporter();
+    }
+
+    boolean failTheTask() {
+        return reporter == null;
+    }
+
+    /**
+     * Sets a record aside, unless it would fail the task and its source can still replace it.
+     *
+     * @throws RetriableException while a mirror's row waits for its correction
+     */
+    void refuse(SinkRecord record, Object reason, Exception cause) {
+        boolean isReplaceable = Mirror.isKeyless(record)
+                || (config.rowRules().primaryKey().usesRecordKey()
+                        && config.rowRules().isIdempotent(record));
+        TableSinkContext worker = TableSinkContext.of(context);
+        if (reporter == null
+                && isReplaceable
+                && (worker.step() != null || (!KeylessRows.isDelete(record) && worker.awaitCorrection(record)))) {
+            throw awaitCorrection(new RefusedRecord(record, reason).problem(), cause);
+        }
+        setAside(record, reason, cause);
+        if (worker.step() != null) {
+            leaveOut(record);
+            endBatch();
+        }
+    }
+
+    RetriableException awaitCorrection(Object refusal, Exception cause) {
+        return await(Code.BAD_ROW.of("{}; correct the row in its source, or the table{}", refusal, OR_TOLERATE), cause);
+    }
+
+    /** Returns the exception by which the task shows a problem, and tries again until it is gone. */
+    RetriableException await(Problem problem, @Nullable Exception cause) {
+        context.timeout(config.retryBackoffMs());
+        return new RetriableException(problem.toString(), problem.toException(cause));
+    }
+
+    /** Keeps a refused record out of the step's further attempts. */
+    void leaveOut(SinkRecord record) {
+        if (TableSinkContext.of(context).step() == null) {
+            reported.add(record);
+        } else {
+            leftOut.add(record);
+        }
+    }
+
+    boolean isLeftOut(SinkRecord record) {
+        return leftOut.contains(record) || reported.contains(record);
+    }
+
+    void endStep() {
+        leftOut = new OffsetSet();
+    }
+
+    /** Reports a record and waits for the result, so that the offset does not pass it before. */
+    void setAside(SinkRecord record, Object reason, Exception cause) {
+        if (!isLeftOut(record)) {
+            new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);
+            reported.add(record);
+        }
+    }
+
+    void endBatch() {
+        reported.clear();
+    }
+}

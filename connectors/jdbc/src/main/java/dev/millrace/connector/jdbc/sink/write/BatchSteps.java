@@ -1,0 +1,190 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.sink.offset.Partitions;
+import dev.millrace.connector.jdbc.sink.offset.Progress;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.Item;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sink.write.RowPreparer.TablesChangedException;
+import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes one batch that has come without a step: as one step if the database takes it, and else as a series of smaller ones.
+ *
+ * <ul>
+ *   <li>A batch with whole transactions of a source is first left to {@link StepAttempts}, which finds bad rows without any commit.
+ *   <li>A step with a refused row is halved until that row is alone, and then it is a bad record.
+ *   <li>The rows of a step that a foreign key refuses join the {@link WaitingRows}.
+ *   <li>A step ends before a record that needs its table altered.
+ * </ul>
+ *
+ * Task's thread only.
+ */
+final class BatchSteps {
+
+    /** The first rows of a batch wait, and the others may have no room. */
+    private static final class CrowdedException extends RuntimeException {
+        private CrowdedException() {
+            super("many rows wait", null, false, false);
+        }
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(BatchSteps.class);
+    private static final int MOVED_MAX = 3;
+
+    private final SinkParts parts;
+    private final StepWriter writer;
+    private final StepAttempts attempts;
+    private final WaitingRows waiting;
+
+    /** The records that are written, set aside or waiting since the last {@link #attempt} began. */
+    private final Set<SinkRecord> done = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private HeldStep whole = new HeldStep();
+
+    BatchSteps(SinkParts parts, StepWriter writer, StepAttempts attempts) {
+        this.parts = parts;
+        this.writer = writer;
+        this.attempts = attempts;
+        this.waiting = parts.waiting();
+    }
+
+    /**
+     * Returns when all records are committed, waiting, or set aside.
+     *
+     * @throws JdbiException when the database has failed; some records may have been written
+     * @throws ConnectException for a record that can't be written. Those before it are written, unless they are a source's transactions
+     */
+    void write(List<SinkRecord> batch) {
+        int moved = 0;
+        for (List<SinkRecord> left = List.copyOf(batch); !left.isEmpty(); ) {
+            List<SinkRecord> fresh = parts.partitions().fresh(left, waiting.full());
+            done.clear();
+            try {
+                attempt(fresh);
+            } catch (TablesChangedException e) {
+                LOG.info("a table has changed and is read again");
+                parts.rows().forget();
+            } catch (CrowdedException e) {
+                LOG.debug("rows left in their topics for lack of memory");
+            } catch (SinkOffsets.MovedException e) {
+                if (++moved == MOVED_MAX) {
+                    throw new ConnectException(
+                            e.getMessage() + "; is a connector of the same name running elsewhere?", e);
+                }
+                parts.partitions().reload();
+            }
+            left = fresh.stream().filter(record -> !done.contains(record)).toList();
+        }
+        parts.badRecords().endBatch();
+    }
+
+    /** Writes the records that precede each partition's first alteration, and then makes one of those alterations. */
+    private void attempt(List<SinkRecord> records) {
+        boolean isWhole = records.stream().anyMatch(parts.rows()::isOfTransaction);
+        List<Item> items = new ArrayList<>(records.size());
+        List<AlterationException> alterations = new ArrayList<>();
+        try {
+            parts.rows()
+                    .convert(
+                            records,
+                            false,
+                            alterations::add,
+                            (record, error) -> parts.badRecords().refuse(record, error, error),
+                            items::add);
+        } catch (ConnectException e) {
+            writeHalving(isWhole ? List.of() : items);
+            throw e;
+        }
+        if (isWhole) {
+            parts.cascades().checkPart(items);
+        }
+        if (!isWhole || !waiting.isEmpty() || whole.isSplit()) {
+            writeHalving(items);
+        } else if (!writeWhole(Item.records(items))) {
+            return;
+        }
+        if (!alterations.isEmpty()) {
+            alterations.getFirst().alter();
+            whole = new HeldStep();
+            throw new TablesChangedException();
+        }
+    }
+
+    /** Makes one attempt at a step with all records, and returns whether it is committed. */
+    private boolean writeWhole(List<SinkRecord> records) {
+        whole.hold(records);
+        boolean isCommitted = attempts.write(whole, records, Set.of());
+        if (isCommitted) {
+            done.addAll(records);
+        }
+        return isCommitted;
+    }
+
+    private void writeHalving(List<Item> items) {
+        Refusal refusal = items.isEmpty() ? null : commit(items, false);
+        if (refusal == null) {
+            return;
+        }
+        if (refusal.byForeignKey()) {
+            letWait(items);
+        } else if (items.size() == 1) {
+            Item item = items.getFirst();
+            parts.refuse(item.record(), Objects.requireNonNull(item.row()), refusal);
+            commit(List.of(new Item(item.record(), null)), false);
+        } else {
+            parts.rows().checkTables();
+            writeHalving(items.subList(0, items.size() / 2));
+            writeHalving(items.subList(items.size() / 2, items.size()));
+        }
+    }
+
+    private void letWait(List<Item> items) {
+        long roomBytes = waiting.bytesPerPartitionMax();
+        int count = 0;
+        while (count < items.size() && roomBytes >= 0) {
+            SinkRow row = items.get(count++).row();
+            roomBytes -= row == null ? 0 : row.heapBytes();
+        }
+        commit(items.subList(0, count), true);
+        if (count < items.size()) {
+            throw new CrowdedException();
+        }
+    }
+
+    /** Commits a step with the rows that need not wait, which moves the offsets past all items. */
+    private @Nullable Refusal commit(List<Item> items, boolean allWait) {
+        List<Item> now = new ArrayList<>(items.size());
+        List<Item> later = new ArrayList<>();
+        waiting.whileUnchanged(() -> items.forEach(item -> (mustWait(item, allWait) ? later : now).add(item)));
+        Partitions.Move move = parts.partitions().move(Item.records(now), Item.records(later));
+        Refusal refusal = parts.checkingTables(() -> writer.commit(move, Chunk.of(items), Item.rows(now), false));
+        if (refusal == null) {
+            later.forEach(item ->
+                    waiting.add(Progress.partition(item.record()), item.record(), Objects.requireNonNull(item.row())));
+            done.addAll(Item.records(items));
+        }
+        return refusal;
+    }
+
+    /** A row must not overtake a waiting change of the same row. */
+    private boolean mustWait(Item item, boolean allWait) {
+        SinkRow row = item.row();
+        return row != null
+                && (allWait || (!waiting.isEmpty() && waiting.hasChangeOf(Progress.partition(item.record()), row)));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.row.Item;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Keeps the deletes of a mirror from taking rows along that its source still has. Task's thread only. */
+final class CascadeGuard {
+
+    private final Database database;
+    private final NetChanges net;
+    private final BadRecords badRecords;
+    private final boolean replacesByKey;
+    private boolean hasWarned;
+
+    CascadeGuard(Database database, NetChanges net, BadRecords badRecords, JdbcSinkConfig config) {
+        this.database = database;
+        this.net = net;
+        this.badRecords = badRecords;
+        this.replacesByKey = config.rowRules().primaryKey().usesRecordKey()
+                && config.rowRules().action() == SinkRow.Action.UPSERT;
+    }
+
+    /** Returns whether a delete would change other rows. */
+    boolean reachesOtherRows(SinkRow delete) {
+        TableName table = delete.target().table();
+        return CascadingKeys.to(table, database, net.keysOf(table)).reachRowsFrom(delete);
+    }
+
+    /**
+     * Without a key to upsert by, an update is a delete and an insert. Its cascade would take children that the source keeps.
+     *
+     * @param isWritten whether a table gets rows together with this delete
+     */
+    void requireNoCascade(SinkRow delete, Predicate<TableName> isWritten) {
+        TableName table = delete.target().table();
+        boolean hasWrites = net.keysOf(table).stream()
+                .anyMatch(key -> key.parent().equals(table) && (isWritten.test(table) || isWritten.test(key.child())));
+        if (hasWrites && reachesOtherRows(delete)) {
+            throw badRecords.await(
+                    Code.BAD_ROW.of(
+                            "a delete in table {} would cascade to rows that the source may keep, since the sink does not upsert there by a key of"
+                                    + " the source; drop the foreign key, or make it deferrable and without ON DELETE",
+                            database.terms().of(table)),
+                    null);
+        }
+    }
+
+    /** Returns whether a source's changes have a delete that {@link #checkPart} must see. */
+    boolean needsCheck(List<Item> items) {
+        return Item.rows(items).stream()
+                .anyMatch(row -> net.isMirrored(row.target().table()) && mayCascade(row));
+    }
+
+    private boolean mayCascade(SinkRow row) {
+        return row.action() == SinkRow.Action.DELETE
+                && net.hasCascade(row.target().table());
+    }
+
+    /** Checks rows that may be only a part of a transaction. A later part may insert a deleted row again, or give its children another parent. */
+    void checkPart(List<Item> items) {
+        List<SinkRow> rows = Item.rows(items);
+        Set<TableName> written = rows.stream()
+                .filter(row -> row.action() != SinkRow.Action.DELETE)
+                .map(row -> row.target().table())
+                .collect(Collectors.toSet());
+        for (SinkRow row : rows) {
+            if (!mayCascade(row)) {
+                continue;
+            }
+            if (!replacesByKey || row.deletesByValues()) {
+                requireNoCascade(row, written::contains);
+            }
+            if (!hasWarned && reachesOtherRows(row)) {
+                hasWarned = true;
+                Code.UNVERIFIED.warn(
+                        "A delete in table {} cascades before the rest of its transaction is known, and may take rows that the source keeps; {} finds them.",
+                        row.target().table(),
+                        Term.VERIFY);
+            }
+        }
+    }
+}

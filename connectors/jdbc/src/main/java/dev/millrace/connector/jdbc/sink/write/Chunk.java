@@ -1,0 +1,143 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.sink.offset.KeyChanges;
+import dev.millrace.connector.jdbc.sink.offset.Partitions;
+import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
+import dev.millrace.connector.jdbc.sink.row.Item;
+import dev.millrace.connector.jdbc.sink.row.RowBlock;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** The records and rows that are gathered to be sent together, singly or in blocks. Task's thread only. */
+final class Chunk {
+
+    private sealed interface Part {
+        List<SinkRecord> records();
+    }
+
+    private record Singles(List<SinkRecord> records, List<Item> items) implements Part {}
+
+    private record Block(List<SinkRecord> records, RowBlock rows) implements Part {}
+
+    private final List<Part> parts = new ArrayList<>();
+
+    private int size;
+    private long heapBytes;
+    private boolean hasDeletes;
+
+    /** The first block, while all parts are blocks with its target and action. */
+    private @Nullable RowBlock model;
+
+    static Chunk of(List<Item> items) {
+        var chunk = new Chunk();
+        List<SinkRecord> records = new ArrayList<>(items.size());
+        for (Item item : items) {
+            SinkRow row = item.row();
+            records.add(item.record());
+            chunk.heapBytes += row == null ? SinkRow.RECORD_BYTES : row.heapBytes();
+            chunk.hasDeletes |= row != null && row.action() == SinkRow.Action.DELETE;
+        }
+        if (!items.isEmpty()) {
+            chunk.parts.add(new Singles(records, items));
+        }
+
+        chunk.size = items.size();
+        return chunk;
+    }
+
+    static Chunk of(ColumnarSinkRecords records, RowBlock rows) {
+        var chunk = new Chunk();
+        chunk.parts.add(new Block(records, rows));
+        chunk.size = rows.size();
+        chunk.model = rows;
+        chunk.heapBytes = rows.heapBytes();
+        return chunk;
+    }
+
+    void add(Chunk next) {
+        model = isEmpty() ? next.model : staysColumnarWith(next) ? model : null;
+        parts.addAll(next.parts);
+        size += next.size;
+        heapBytes += next.heapBytes;
+        hasDeletes |= next.hasDeletes;
+    }
+
+    int size() {
+        return size;
+    }
+
+    boolean isEmpty() {
+        return size == 0;
+    }
+
+    /** Returns whether one statement can take all rows from their blocks. */
+    boolean isColumnar() {
+        return model != null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    boolean staysColumnarWith(Chunk next) {
+        return model != null
+                && (next.isEmpty()
+                        || (next.model != null
+                                && next.model.target() == model.target()
+                                && next.model.action() == model.action()));
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    boolean hasDeletes() {
+        return hasDeletes;
+    }
+
+    /** Returns the items of a chunk without blocks. */
+    List<Item> items() {
+        List<Item> items = new ArrayList<>(size);
+        parts.forEach(part -> items.addAll(((Singles) part).items()));
+        return items;
+    }
+
+    /** Prepares to move the stored offsets past all records. Of a block, only the last record counts for that. */
+    Partitions.Move moveIn(Partitions partitions) {
+        List<SinkRecord> ends = new ArrayList<>();
+        for (Part part : parts) {
+            List<SinkRecord> records = part.records();
+            ends.addAll(part instanceof Block ? List.of(records.get(records.size() - 1)) : records);
+        }
+        return partitions.movePast(ends, parts.stream().map(Part::records).toList());
+    }
+
+    void addKeysTo(KeyChanges keys) {
+        for (Part part : parts) {
+            if (part instanceof Block block) {
+                keys.add(block.records().get(0), block.rows());
+            } else {
+                keys.add(((Singles) part).items());
+            }
+        }
+    }
+
+    /** Returns the rows to send. */
+    List<SinkRow> rows(NetChanges net) {
+        if (model != null) {
+            return new ColumnarRows(
+                    parts.stream().map(part -> ((Block) part).rows()).toList(),
+                    net.ofWrites(model.target().table()));
+        }
+        List<SinkRow> rows = new ArrayList<>(size);
+        for (Part part : parts) {
+            if (part instanceof Block block) {
+                block.rows().addRowsTo(rows);
+            } else {
+                rows.addAll(Item.rows(((Singles) part).items()));
+            }
+        }
+        return net.of(rows);
+    }
+}

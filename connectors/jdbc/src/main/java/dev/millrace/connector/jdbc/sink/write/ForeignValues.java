@@ -1,0 +1,55 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
+import dev.millrace.connector.jdbc.sql.ForeignKey;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the data of others that would be lost with a table's rows. */
+public record ForeignValues(Database database, TableName table) {
+
+    /** A literal, maybe with its type. Any other default, such as a time or a serial number, counts as the database's own value. */
+    private static final Pattern CONSTANT =
+            Pattern.compile("(?i)(-?[\\d.]+|true|false|null|[\\w &]*('[^']*')+)(::[\\w .,\"()\\[\\]]+)?");
+
+    /** Describes the first such data. Takes the columns that the sink does not fill. */
+    public Optional<String> find(List<TableColumn> columns) {
+        for (ForeignKey key : new ForeignKeys(database).of(table)) {
+            if (key.parent().equals(table)
+                    && hasValue(key.child(), key.childColumns().get(0))) {
+                return Optional.of("table " + table + " is referred to by " + key.child());
+            }
+        }
+        return columns.stream()
+                .filter(this::isFilled)
+                .map(column -> "table " + table + " has values of others in its column " + column.name())
+                .findFirst();
+    }
+
+    private boolean isFilled(TableColumn column) {
+        if (!column.hasDefault()) {
+            return hasValue(table, column.name());
+        }
+        Engine.Found found = database.catalog().definition(table, new Omissions());
+        return found.columns().stream()
+                .filter(each -> each.name().equals(column.name()) && each.sequence() == null)
+                .anyMatch(this::differsFromDefault);
+    }
+
+    private boolean differsFromDefault(ColumnDefinition column) {
+        String value = column.defaultValue().isEmpty() ? "NULL" : column.defaultValue();
+        return CONSTANT.matcher(value).matches()
+                && database.catalog().hasRow(table, database.dialect().engine().differsFromDefault(column, value));
+    }
+
+    private boolean hasValue(TableName of, String column) {
+        return database.catalog().hasRow(of, database.dialect().quote(column) + " IS NOT NULL");
+    }
+}

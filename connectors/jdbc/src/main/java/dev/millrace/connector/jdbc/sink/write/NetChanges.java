@@ -1,0 +1,197 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.sink.row.Key;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
+import dev.millrace.connector.jdbc.sql.ForeignKey;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reduces the rows of a mirror or a query in one transaction to the last change of each key, in an order that foreign keys allow. No reader sees the
+ * states in between, and a table needs two statements however its deletes and upserts alternate.
+ */
+final class NetChanges {
+
+    private final ForeignKeys foreignKeys;
+    private final Set<TableName> mirrored = new HashSet<>();
+    private boolean hasDeferrableKeys;
+
+    /** Most rows have the table of the one before, which spares the hash of its name. */
+    private @Nullable TableName lastAdded;
+
+    NetChanges(ForeignKeys foreignKeys) {
+        this.foreignKeys = foreignKeys;
+    }
+
+    /** Reads the table's foreign keys here, so that {@link #of} needs no database. */
+    void addMirrored(TableName table) {
+        if (!table.equals(lastAdded) && !mirrored.contains(table)) {
+            hasDeferrableKeys |= foreignKeys.of(table).stream().anyMatch(ForeignKey::deferrable);
+            mirrored.add(table);
+        }
+        lastAdded = table;
+    }
+
+    void forget() {
+        mirrored.clear();
+        lastAdded = null;
+        foreignKeys.forget();
+    }
+
+    boolean isParent(TableName table) {
+        return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table));
+    }
+
+    /** Returns whether a delete that may cascade comes before a write, which could be its row's new version or move its children. */
+    boolean cascadesBeforeWrite(List<SinkRow> rows) {
+        return rows.stream()
+                .dropWhile(row -> !isDelete(row) || !hasCascade(row.target().table()))
+                .anyMatch(row -> !isDelete(row) && row.action() != SinkRow.Action.DELETE_AS_SPELLED);
+    }
+
+    boolean hasCascade(TableName table) {
+        return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table) && !key.restrictsDeletes());
+    }
+
+    boolean isMirrored(TableName table) {
+        return mirrored.contains(table);
+    }
+
+    /** See {@link ForeignKeys#rankOf}. */
+    int rankOf(TableName table) {
+        return foreignKeys.rankOf(table);
+    }
+
+    List<ForeignKey> keysOf(TableName table) {
+        return foreignKeys.of(table);
+    }
+
+    boolean hasDeferrableKeys() {
+        return hasDeferrableKeys;
+    }
+
+    List<SinkRow> of(List<SinkRow> rows) {
+        if (mirrored.isEmpty()) {
+            return rows;
+        }
+        Map<TableName, List<SinkRow>> byTable = new LinkedHashMap<>();
+        for (SinkRow row : rows) {
+            byTable.computeIfAbsent(row.target().table(), absent -> new ArrayList<>())
+                    .add(row);
+        }
+        List<TableName> order = new ArrayList<>(byTable.keySet());
+        order.sort(Comparator.comparingInt(this::rankOf));
+        List<SinkRow> net = new ArrayList<>();
+        List<SinkRow> lateDeletes = new ArrayList<>();
+        for (TableName table : order) {
+            List<SinkRow> changes = byTable.getOrDefault(table, List.of());
+            boolean isNetted = mirrored.contains(table) && replaceEachOther(changes);
+            if (isNetted) {
+                changes = SinkRow.lastOfEachKey(changes);
+            }
+            if (!mirrored.contains(table) || changes.stream().noneMatch(NetChanges::isDelete)) {
+                net.addAll(changes);
+            } else if (isParent(table)) {
+                addOfParent(changes, net, lateDeletes);
+            } else if (isNetted) {
+                changes.stream().filter(NetChanges::isDelete).forEach(net::add);
+                changes.stream().filter(row -> !isDelete(row)).forEach(net::add);
+            } else {
+                net.addAll(changes);
+            }
+        }
+        net.addAll(lateDeletes);
+        return net;
+    }
+
+    /** Returns the same reduction for rows of one table without deletes. Any thread may apply it. */
+    UnaryOperator<List<SinkRow>> ofWrites(TableName table) {
+        boolean isMirrored = mirrored.contains(table);
+        return rows -> isMirrored && replaceEachOther(rows) ? SinkRow.lastOfEachKey(rows) : rows;
+    }
+
+    /** Puts off the deletes of a parent, which could cascade to children that stay. Only an insert of the same key needs its delete first. */
+    private static void addOfParent(List<SinkRow> changes, List<SinkRow> net, List<SinkRow> lateDeletes) {
+        List<String> identity = changes.get(0).target().identity();
+        Map<@Nullable Key, SinkRow.Action> nextWrites = new HashMap<>();
+        Deque<SinkRow> early = new ArrayDeque<>();
+        Deque<SinkRow> late = new ArrayDeque<>();
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            SinkRow row = changes.get(i);
+            Key key = row.target().identity().equals(identity) ? row.key() : row.valuesOf(identity);
+            if (!isDelete(row)) {
+                nextWrites.put(key, row.action());
+                early.addFirst(row);
+            } else if (!nextWrites.containsKey(key)) {
+                late.addFirst(row);
+            } else if (key == null || nextWrites.get(key) == SinkRow.Action.INSERT) {
+                early.addFirst(row);
+            }
+        }
+        net.addAll(bySpelling(early, row -> !isDelete(row)));
+        lateDeletes.addAll(0, bySpelling(late, row -> !early.isEmpty()));
+    }
+
+    /**
+     * Keeps the late delete of 'a' from taking the new row 'A' and its children, in a table that takes those keys for equal. The stored key
+     * gets the spelling of each write, and a delete finds only its own spelling.
+     */
+    static List<SinkRow> bySpelling(Collection<SinkRow> rows, Predicate<SinkRow> isAtRisk) {
+        List<SinkRow> sent = new ArrayList<>();
+        List<SinkRow> respellings = new ArrayList<>();
+        for (SinkRow row : rows) {
+            if (!isAtRisk.test(row) || row.deletesByValues() || row.spelledKeys().length == 0) {
+                sent.add(row);
+            } else if (isDelete(row)) {
+                sent.addAll(respellings);
+                respellings.clear();
+                sent.add(row.as(SinkRow.Action.DELETE_AS_SPELLED));
+            } else {
+                sent.add(row);
+                respellings.add(row.as(SinkRow.Action.RESPELL));
+            }
+        }
+        sent.addAll(respellings);
+        return sent;
+    }
+
+    /** Returns whether there are rows, and each decides all that an earlier one of its key has written. */
+    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    private static boolean replaceEachOther(List<SinkRow> rows) {
+        Target upserted = null;
+        Target deleted = null;
+        for (SinkRow row : rows) {
+            if (row.action() == SinkRow.Action.UPSERT && (upserted == null || upserted == row.target())) {
+                upserted = row.target();
+            } else if (row.action() == SinkRow.Action.DELETE && (deleted == null || deleted == row.target())) {
+                deleted = row.target();
+            } else {
+                return false;
+            }
+            if (!row.hasPlainKey()) {
+                return false;
+            }
+        }
+        return !rows.isEmpty()
+                && (upserted == null || deleted == null || upserted.keyColumns().equals(deleted.keyColumns()));
+    }
+
+    private static boolean isDelete(SinkRow row) {
+        return row.action() == SinkRow.Action.DELETE;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.sink.offset.Progress;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sink.write.RowPreparer.TablesChangedException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes steps of the batches that come without one: all batches on Kafka's worker, and on Millrace's those of topics without positions.
+ *
+ * <p>Under load, several batches are one step, and the next step is gathered while the database commits. If such a step fails, its batches and
+ * the later ones are kept. {@link #finish} then writes each of them as {@link BatchSteps}, as without load. Nothing else may write rows or reload
+ * offsets before that. Task's thread only.
+ */
+public final class PutSteps {
+
+    /** Two batches of this size in a row are load. */
+    public static final int LOAD_RECORDS = 250;
+
+    /** Lets tasks that share a core fill their steps too. */
+    private static final long GATHER_MS_MAX = 500;
+
+    private final SinkParts parts;
+    private final StepWriter writer;
+    private final StepAttempts attempts;
+
+    /** The batches that are not committed: those of the step in the database, and then the gathered ones. */
+    private final List<List<SinkRecord>> batches = new ArrayList<>();
+
+    private long gatheredSinceMs;
+    private boolean hasFailed;
+    private @Nullable JdbiException outage;
+    private int lastSize;
+
+    public PutSteps(SinkParts parts, StepWriter writer, StepAttempts attempts) {
+        this.parts = parts;
+        this.writer = writer;
+        this.attempts = attempts;
+    }
+
+    /** Takes a batch under load. After false, the caller calls {@link #finish} and {@link #write}. */
+    public boolean gather(List<SinkRecord> batch) {
+        // A small batch between large ones is the rest of a fetch.
+        int size = batches.isEmpty() ? Math.min(lastSize, batch.size()) : Math.max(lastSize, batch.size());
+        lastSize = batch.size();
+        Chunk rows = hasFailed || batch.isEmpty() || size < LOAD_RECORDS ? null : chunkOf(batch);
+        if (rows != null && !writer.hasRoomFor(rows)) {
+            attempt(this::startCommit);
+        }
+        if (rows == null || hasFailed) {
+            return false;
+        }
+        long nowMs = parts.clockMs().getAsLong();
+        gatheredSinceMs = writer.isEmpty() ? nowMs : gatheredSinceMs;
+        batches.add(batch);
+        writer.add(rows);
+        if (writer.isFull() || nowMs - gatheredSinceMs >= GATHER_MS_MAX) {
+            attempt(this::startCommit);
+        }
+        return true;
+    }
+
+    /** Returns null if a record needs the care of {@link BatchSteps}, which then meets the same failure. */
+    private @Nullable Chunk chunkOf(List<SinkRecord> batch) {
+        try {
+            Chunk rows = parts.partitions().continueWith(batch) ? parts.rows().chunkOf(batch, false) : null;
+            return rows != null && rows.hasDeletes() && parts.cascades().needsCheck(rows.items()) ? null : rows;
+        } catch (RowException | AlterationException | TablesChangedException | ConnectException | JdbiException e) {
+            return null;
+        }
+    }
+
+    private void startCommit() {
+        if (!writer.isEmpty()) {
+            writer.await();
+            int count = batches.size();
+            writer.startCommit(() -> batches.subList(0, count).clear());
+        }
+    }
+
+    /** Tries to commit all batches. */
+    private void commit() {
+        if (!batches.isEmpty() && !hasFailed) {
+            attempt(() -> {
+                startCommit();
+                writer.await();
+            });
+        }
+    }
+
+    /** Leaves a failure to {@link #finish}. */
+    private void attempt(Runnable work) {
+        try {
+            work.run();
+        } catch (GivenUpException | JdbiException e) {
+            hasFailed = true;
+            outage = e instanceof JdbiException failure ? failure : null;
+            writer.rollBack();
+        }
+    }
+
+    /**
+     * Returns when no batch is left. After an exception, the batches that are not written stay.
+     *
+     * @throws JdbiException when the database has failed
+     */
+    public void finish() {
+        commit();
+        JdbiException failure = outage;
+        outage = null;
+        if (failure != null) {
+            throw failure;
+        }
+        while (!batches.isEmpty()) {
+            write(batches.getFirst());
+            batches.removeFirst();
+        }
+        hasFailed = false;
+    }
+
+    /** Writes a batch at once. See {@link BatchSteps#write}. */
+    public void write(List<SinkRecord> batch) {
+        WaitingRows waiting = parts.waiting();
+        if (batch.isEmpty()) {
+            return;
+        }
+        if (!waiting.isEmpty()) {
+            batch.stream().map(Progress::partition).distinct().forEach(waiting::noteArrival);
+        }
+        waiting.noteActivity();
+        new BatchSteps(parts, writer, attempts).write(batch);
+        waiting.noteActivity();
+    }
+
+    /** Commits if it can, and returns the offsets that the worker may commit: none beyond a record that is left. */
+    public Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        commit();
+        Map<TopicPartition, OffsetAndMetadata> written = new HashMap<>(delivered);
+        for (List<SinkRecord> batch : batches) {
+            for (SinkRecord record : batch) {
+                long left = record.originalKafkaOffset();
+                written.computeIfPresent(
+                        Progress.partition(record),
+                        (partition, offset) -> left < offset.offset() ? new OffsetAndMetadata(left) : offset);
+            }
+        }
+        return written;
+    }
+
+    /** Commits if it can, and forgets the records that are left of these partitions. */
+    public void release(Collection<TopicPartition> released) {
+        commit();
+        batches.replaceAll(batch -> batch.stream()
+                .filter(record -> !released.contains(Progress.partition(record)))
+                .toList());
+    }
+}

@@ -1,0 +1,291 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.sink.offset.RetiredRows;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.connector.jdbc.sink.row.RowMaker;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces {@link RetiredRows} in the step that completes their topics. They are deleted in its transaction, before the new rows are written. A table
+ * that needs other columns or another key is filled as one of the {@link ShadowTables} instead. Task's thread only.
+ */
+public final class Replacement {
+    private final Database database;
+    private final @Nullable RetiredRows store;
+    private final Tables tables;
+    private final RowMaker rows;
+    private final Transactions transactions;
+    private final ShadowTables shadows;
+    private final AlteredSources altered;
+
+    private Map<String, RetiredRows.Header> retired = Map.of();
+
+    /** The topics that the present step has had rows of. */
+    private final Set<String> seen = new HashSet<>();
+
+    /** The topics whose retired rows go in this step, and those of which its present attempt has yet to delete them. */
+    private final Set<String> due = new HashSet<>();
+
+    private final Set<String> undeleted = new HashSet<>();
+
+    /** The results of {@link RetiredRows#countIfAll} by topic and table. They are from before this step has widened any column. */
+    private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
+
+    /** The first row of each shadow. */
+    private final List<SinkRecord> firstRows = new ArrayList<>();
+
+    /** @param store null if the sink has no place for them */
+    Replacement(Database database, @Nullable RetiredRows store, Tables tables, RowMaker rows, int batchSize) {
+        this.database = database;
+        this.store = store;
+        this.tables = tables;
+        this.rows = rows;
+        this.shadows = tables.described().shadows();
+        this.altered = new AlteredSources(database, tables);
+        this.transactions = new Transactions(database, batchSize);
+    }
+
+    /** Completes or discards the work of the last step, as the database has it. Returns the topics that have retired rows. */
+    Set<String> reload() {
+        if (store != null) {
+            shadows.settle(table -> true);
+            retired = store.read();
+        }
+        rows.forget();
+        List.of(seen, due, undeleted, firstRows).forEach(Collection::clear);
+        counts.clear();
+        altered.forget();
+        return retired.keySet();
+    }
+
+    /** Discards the preparations for a step that was not committed. */
+    public void discard() {
+        if (isActive()) {
+            reload();
+        }
+    }
+
+    /** Asks the worker for the step. If it has none to give, the retired rows go at once. */
+    public void prepare(TableSinkContext worker) {
+        Set<String> topics = reload();
+        if (!worker.replace(topics)) {
+            topics.forEach(this::deleteAtOnce);
+        }
+    }
+
+    public boolean hasRetiredRows(String topic) {
+        return retired.containsKey(topic);
+    }
+
+    /** Returns whether the present step does more than write its records. */
+    public boolean isActive() {
+        return !due.isEmpty() || altered.isActive();
+    }
+
+    /** See {@link AlteredSources#follow}. */
+    boolean follow(AlterationException alteration) {
+        return altered.follow(alteration, alteration.record());
+    }
+
+    /** Returns whether {@link #absorbs} must see each record of a topic. */
+    boolean mayAbsorb(String topic) {
+        return !due.isEmpty() || altered.hasChangeOf(topic);
+    }
+
+    /** See {@link AlteredSources#followed}. */
+    int followedChanges() {
+        return altered.followed();
+    }
+
+    /** See {@link AlteredSources#onUnwritten}. */
+    void onUnwritten(SinkRecord record) {
+        altered.onUnwritten(record);
+    }
+
+    void beforeCommit(LongTransaction transaction) {
+        if (!altered.areComplete()) {
+            throw new GivenUpException("a changed table has not got all its rows again", true);
+        }
+        deleteDue(transaction, true);
+        shadows.complete(transaction);
+    }
+
+    /** A refilled table gets the index for its key when a row is made for it. */
+    void afterCommit() {
+        List<SinkRecord> examples = List.copyOf(firstRows);
+        reload();
+        examples.forEach(rows::prepare);
+    }
+
+    void onAttempt(Set<String> completed) {
+        if (!retired.isEmpty()) {
+            completed.stream().filter(retired::containsKey).forEach(due::add);
+            undeleted.addAll(due);
+        }
+    }
+
+    /** Makes way for a topic's first row. Returns true for a tombstone before that row, which may not fit the table and has nothing to delete. */
+    boolean absorbs(SinkRecord record, boolean isAtPosition) throws RowException {
+        String topic = record.originalTopic();
+        if (retired.isEmpty()
+                || seen.contains(topic)
+                || (tables.described().isBegun(topic) && !retired.containsKey(topic))) {
+            return altered.absorbs(record);
+        }
+        if (record.value() == null && !TableDescription.isAllOf(record)) {
+            return retired.containsKey(topic);
+        }
+        Catalog.Table table = tables.find(tables.of(record));
+        if (table != null && due.contains(topic)) {
+            chooseWay(record, table);
+        }
+        // Rows that another topic has retired in this table may have the keys of the new ones, so they can't go later.
+        Map.copyOf(retired).forEach((old, header) -> {
+            if (old.equals(topic) || (table != null && header.tables().contains(table.name()))) {
+                makeDue(old, isAtPosition);
+            }
+        });
+        seen.add(topic);
+        return altered.absorbs(record);
+    }
+
+    private void chooseWay(SinkRecord first, Catalog.Table table) throws RowException {
+        String topic = first.originalTopic();
+        boolean isAllRetired = countIfAll(topic, table).isPresent();
+        if (!tables.follows(table.name(), first) || rows.fits(first, table)) {
+            return;
+        }
+        if (!isAllRetired) {
+            Code.TABLE_MISMATCH.warn(
+                    "Table {} has data of others, so it keeps its key and its old columns, and gets new columns before their values.",
+                    database.terms().of(table.name()));
+        } else if (shadows.begin(table.name(), null)) {
+            firstRows.add(first);
+            rows.forget();
+        } else {
+            throw new GivenUpException("a foreign key refers to a table that changes", true);
+        }
+    }
+
+    private void makeDue(String topic, boolean isAtPosition) {
+        if (due.add(topic)) {
+            undeleted.add(topic);
+            if (isAtPosition && store().read().containsKey(topic)) {
+                warnOfParts(topic);
+            }
+        }
+        seen.add(topic);
+        if (!isAtPosition) {
+            deleteAtOnce(topic);
+        }
+    }
+
+    private void deleteAtOnce(String topic) {
+        try {
+            if (store().read().containsKey(topic)) {
+                warnOfParts(topic);
+                LongTransaction transaction = database.begin();
+                delete(topic, transaction, false);
+                transaction.commit();
+            }
+        } finally {
+            database.rollBack();
+            reload();
+        }
+    }
+
+    private static void warnOfParts(String topic) {
+        Code.INCOMPLETE_TARGET.warn(
+                "Table {} can't be replaced in one transaction, so it lacks rows until the sink has caught up.",
+                Term.table(topic));
+    }
+
+    /** Deletes the rows that are in the way of those made so far, or else all that are due. */
+    void deleteDue(LongTransaction transaction, boolean isEndOfStep) {
+        for (String topic : undeleted.isEmpty() ? List.<String>of() : List.copyOf(undeleted)) {
+            if (isEndOfStep || seen.contains(topic)) {
+                undeleted.remove(topic);
+                delete(topic, transaction, true);
+            }
+        }
+    }
+
+    private void delete(String topic, LongTransaction transaction, boolean mayRestart) {
+        for (TableName name : header(topic).tables()) {
+            Catalog.Table table = database.catalog().find(name);
+            if (table == null || shadows.has(name)) {
+                continue;
+            }
+            Optional<String> reasonToKeep = new ForeignValues(database, name).find(List.of());
+            if (reasonToKeep.isPresent()) {
+                Code.UNVERIFIED.warn(
+                        "Old rows stay in {}, since {}: {} finds them.",
+                        Term.table(topic).as(name.toString()),
+                        reasonToKeep.get(),
+                        Term.VERIFY);
+            } else if (mayRestart && countIfAll(topic, table).isPresent()) {
+                deleteAll(topic, table, transaction);
+            } else {
+                store().find(topic, header(topic), table, found -> deleteEach(found, transaction));
+            }
+        }
+        transaction.start(handle -> store().forget(handle, topic), false).await();
+    }
+
+    private void deleteAll(String topic, Catalog.Table table, LongTransaction transaction) {
+        var deleted = new AtomicLong();
+        String sql = "DELETE FROM " + database.dialect().quote(table.name());
+        transaction
+                .start(handle -> database.runLong(handle, same -> deleted.set(same.execute(sql))), false)
+                .await();
+        if (deleted.get() != countIfAll(topic, table).orElseThrow()) {
+            counts.put(List.of(topic, table.name()), OptionalLong.empty());
+            throw new GivenUpException("others have just written to a table", false);
+        }
+    }
+
+    private void deleteEach(List<SinkRow> found, LongTransaction transaction) {
+        Transactions.Refusal refusal =
+                transactions.run(handle -> {}, found, false, work -> transaction.start(work, true));
+        if (refusal != null) {
+            throw database.failed("table " + found.get(0).target().table() + " keeps its old rows: ", refusal.cause());
+        }
+    }
+
+    private OptionalLong countIfAll(String topic, Catalog.Table table) {
+        return counts.computeIfAbsent(
+                List.of(topic, table.name()), absent -> store().countIfAll(topic, header(topic), table));
+    }
+
+    private RetiredRows.Header header(String topic) {
+        return Objects.requireNonNull(retired.get(topic));
+    }
+
+    private RetiredRows store() {
+        return Objects.requireNonNull(store, "no rows are retired without it");
+    }
+}

@@ -1,0 +1,293 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.sink.history.Histories;
+import dev.millrace.connector.jdbc.sink.offset.Progress;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.Item;
+import dev.millrace.connector.jdbc.sink.row.KeylessRows;
+import dev.millrace.connector.jdbc.sink.row.RekeyedTables;
+import dev.millrace.connector.jdbc.sink.row.RowBlock;
+import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.connector.jdbc.sink.row.RowMaker;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the rows of records, and creates or changes their tables as the rows need it. It writes no row. Task's thread only. */
+public final class RowPreparer {
+
+    /** A table has changed, so the rows that were made before must be made again. */
+    static final class TablesChangedException extends RuntimeException {
+        TablesChangedException() {
+            super("a table was changed", null, false, false);
+        }
+    }
+
+    private final Database database;
+    private final Tables tables;
+    private final RowMaker rows;
+    private final NetChanges net;
+    private final WaitingRows waiting;
+    private final Replacement replacement;
+    private final @Nullable Histories histories;
+    private final RekeyedTables rekeyed;
+
+    private boolean tablesChecked;
+
+    /** The topic whose table could not be found, created or altered. */
+    private @Nullable String failedTopic;
+
+    RowPreparer(
+            Database database,
+            Tables tables,
+            RowMaker rows,
+            NetChanges net,
+            WaitingRows waiting,
+            Replacement replacement,
+            @Nullable Histories histories) {
+        this.database = database;
+        this.tables = tables;
+        this.rows = rows;
+        this.net = net;
+        this.waiting = waiting;
+        this.replacement = replacement;
+        this.histories = histories;
+        this.rekeyed = new RekeyedTables(tables);
+    }
+
+    /**
+     * Returns the rows of records that all fit their tables. Columnar records are converted at once where that is possible.
+     *
+     * @param isAtPosition whether the records' step ends at a position, and so has all rows of a table that its source sends again
+     * @throws RowException for the first record that makes no row
+     * @throws AlterationException for the first record that needs its table altered
+     */
+    Chunk chunkOf(List<SinkRecord> records, boolean isAtPosition) throws RowException {
+        List<Item> items = new ArrayList<>();
+        begin(records);
+        try {
+            for (SinkRecord record : records) {
+                items.add(itemOf(record, isAtPosition));
+                // The first row has prepared the table for all.
+                if (items.size() == 1
+                        && items.getFirst().row() != null
+                        && records instanceof ColumnarSinkRecords columns
+                        && !replacement.mayAbsorb(record.originalTopic())
+                        && rows.makeAll(columns, record) instanceof RowBlock block) {
+                    return Chunk.of(columns, block);
+                }
+            }
+            return Chunk.of(items);
+        } finally {
+            end();
+        }
+    }
+
+    /** Converts records again and again, until they change their tables no more. See {@link #convert}. */
+    List<Item> prepare(
+            List<SinkRecord> records,
+            boolean isAtPosition,
+            Consumer<AlterationException> onAlteration,
+            BiConsumer<SinkRecord, RowException> onBad) {
+        while (true) {
+            List<Item> items = new ArrayList<>(records.size());
+            try {
+                convert(records, isAtPosition, onAlteration, onBad, items::add);
+                return items;
+            } catch (TablesChangedException e) {
+                forget();
+            }
+        }
+    }
+
+    /**
+     * Converts records of which some may not fit their tables. A column grows where a value needs it.
+     *
+     * @param onAlteration takes each alteration that a record needs. That record and the later ones of its partition get no item
+     * @param onBad takes each record that makes no row
+     * @param onItem takes the items in their order
+     * @throws TablesChangedException if the records must be converted again
+     */
+    void convert(
+            List<SinkRecord> records,
+            boolean isAtPosition,
+            Consumer<AlterationException> onAlteration,
+            BiConsumer<SinkRecord, RowException> onBad,
+            Consumer<Item> onItem) {
+        Set<TopicPartition> altered = new HashSet<>();
+        begin(records);
+        try {
+            for (SinkRecord record : records) {
+                try {
+                    if (altered.isEmpty() || !altered.contains(Progress.partition(record))) {
+                        onItem.accept(itemOf(record, isAtPosition));
+                    }
+                } catch (AlterationException e) {
+                    altered.add(Progress.partition(record));
+                    onAlteration.accept(e);
+                } catch (RowException e) {
+                    checkTables();
+                    growFor(record);
+                    if (!e.isOfValue() || !isDeleteOfRefusedRow(record, isAtPosition)) {
+                        onBad.accept(record, e);
+                    }
+                    onItem.accept(new Item(record, null));
+                }
+            }
+        } finally {
+            end();
+        }
+    }
+
+    private void begin(List<SinkRecord> records) {
+        tablesChecked = false;
+        failedTopic = null;
+        rows.expect(records);
+    }
+
+    private void end() {
+        rows.expect(List.of());
+        database.setTopic(null);
+    }
+
+    private Item itemOf(SinkRecord record, boolean isAtPosition) throws RowException {
+        database.setTopic(record.originalTopic());
+        try {
+            return new Item(record, rowOf(record, isAtPosition));
+        } catch (AlterationException e) {
+            throw e.of(record);
+        } catch (ConnectException e) {
+            checkTables();
+            throw Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());
+        } catch (JdbiException e) {
+            failedTopic = record.originalTopic();
+            throw e;
+        }
+    }
+
+    private @Nullable SinkRow rowOf(SinkRecord record, boolean isAtPosition) throws RowException {
+        if (replacement.absorbs(record, isAtPosition)) {
+            return null;
+        }
+        if (TableDescription.isAllOf(record)) {
+            rows.define(record);
+            if (histories != null) {
+                histories.onDescription(record, isAtPosition);
+            }
+            return null;
+        }
+        if (rekeyed.absorbs(record) || rows.deletesNothing(record)) {
+            return null;
+        }
+        SinkRow row = rows.make(record);
+        if (histories != null) {
+            histories.onRecord(record, row.target().definition(), isAtPosition);
+        }
+        if (isAtPosition || tables.isMirrored(record) || ResultKey.isKeyOf(record)) {
+            net.addMirrored(row.target().table());
+        }
+        return row;
+    }
+
+    /** Makes the row of a waiting record again, after its table has changed. */
+    SinkRow remake(SinkRecord record) throws RowException {
+        return rows.make(record);
+    }
+
+    /** Returns whether a record is part of a source's transaction or of a query's commit, which readers must see as a whole. */
+    boolean isOfTransaction(SinkRecord record) {
+        return tables.isMirrored(record) || isDeleteOfRefusedRow(record, false);
+    }
+
+    /** A delete by values has the values of its row. If the table can't hold those, it has refused that row, and nothing is to be deleted. */
+    private boolean isDeleteOfRefusedRow(SinkRecord record, boolean isAtPosition) {
+        return (isAtPosition || tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
+    }
+
+    /**
+     * Changes a table so that it takes a refused row, if the sink may do that. Returns whether the row is a bad record.
+     *
+     * @throws TablesChangedException after such a change
+     */
+    boolean isBad(SinkRecord record, SinkRow row, Refusal refusal) {
+        checkTables();
+        // Only a schema tells that a field has vanished or become optional; without one, the record may just be wrong.
+        if (refusal.kind() == FailureKind.NULL
+                && record.value() instanceof Struct
+                && tables.alterations().allowNulls(row)) {
+            throw new TablesChangedException();
+        }
+        growFor(record);
+        suspendConstraints(row, refusal);
+        return refusal.kind() != FailureKind.VALUE || !isDeleteOfRefusedRow(record, false);
+    }
+
+    /** Checks once for each batch whether a failure comes from an outdated table definition. */
+    void checkTables() {
+        if (!tablesChecked) {
+            tablesChecked = true;
+            if (tables.haveChanged()) {
+                throw new TablesChangedException();
+            }
+        }
+    }
+
+    boolean haveTablesChanged() {
+        return tables.haveChanged();
+    }
+
+    private void growFor(SinkRecord record) {
+        if (rows.grow(record)) {
+            throw new TablesChangedException();
+        }
+    }
+
+    /** Drops the constraints that the sink has added to a row's table until the load is over, if one of those may have refused it. */
+    void suspendConstraints(SinkRow row, Refusal refusal) {
+        if (refusal.kind().isOfConstraint()
+                && tables.described().suspendConstraints(row.target().table())) {
+            throw new TablesChangedException();
+        }
+    }
+
+    /** Call it when topics may be read again from their beginning. */
+    public void onOpened() {
+        rekeyed.forget();
+    }
+
+    /** Forgets the known tables. */
+    public void forget() {
+        rows.forget();
+        net.forget();
+        waiting.onTablesChanged();
+    }
+
+    /** Returns the table of the last failure to prepare one, as the start of a message; null if there was none. */
+    public @Nullable Text takeFailedTable() {
+        String topic = failedTopic;
+        failedTopic = null;
+        return topic == null ? null : Text.of(Term.table(topic).as(""));
+    }
+}

@@ -1,0 +1,283 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.row.BulkWriter;
+import dev.millrace.connector.jdbc.sink.row.ColumnarRows;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.contract.problem.Code;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends rows by the database's bulk path, or else in the driver's batches. */
+final class RowStatements {
+
+    /** A row that the sink refuses, although the database has reported no error. */
+    static final class RefusedRowException extends SQLException {
+
+        RefusedRowException(String reason) {
+            super(reason);
+        }
+
+        /** A row that lacks a value would have to be inserted. */
+        private static RefusedRowException missing(SinkRow row) {
+            return new RefusedRowException("column '" + row.unavailable() + "' of table "
+                    + row.target().table() + ", which has no such row yet, " + UnavailableValue.REASON);
+        }
+    }
+
+    /** The statement that is being sent. */
+    record Sent(TableName table, boolean inBulk) {}
+
+    private record Upsert(Target target, String sql) {}
+
+    private final Dialect dialect;
+    private final Set<TableName> warned = new HashSet<>();
+
+    /** The tables that have left out a row without an error, and whether that has been reported. */
+    private final Map<TableName, Boolean> ignoring = new ConcurrentHashMap<>();
+
+    private final int batchSize;
+    private final Database database;
+    private final BulkWriter bulk;
+    private final DeclaredKeys declaredKeys;
+    /** The last upsert of each table. Building its text takes about as long as sending a few rows. */
+    private final Map<TableName, Upsert> upserts = new HashMap<>();
+
+    private volatile @Nullable Sent current;
+    private volatile boolean isNetted;
+
+    /** The long transaction of the last rows, unless they have failed. It still has their locks. */
+    private volatile @Nullable LongTransaction continued;
+
+    RowStatements(Database database, int batchSize) {
+        this.database = database;
+        this.dialect = database.dialect();
+        this.declaredKeys = new DeclaredKeys(database.terms());
+        this.batchSize = batchSize;
+        this.bulk = dialect.bulkWriter();
+    }
+
+    /**
+     * Sends the rows of a transaction in their order, and neighbours with the same statement together.
+     *
+     * @param plain the tables that get no bulk statements
+     */
+    void execute(ValueStatements statements, List<SinkRow> changes, Set<TableName> plain) throws SQLException {
+
+        LongTransaction open = database.longTransaction();
+        if (open == null || !open.equals(continued)) {
+            bulk.onTransaction();
+        }
+        continued = open;
+        if (!(changes instanceof ColumnarRows columns)) {
+            sendInOrder(statements, changes, plain);
+        } else if (!sendColumns(statements, columns, plain)) {
+            int partRows = Math.max(batchSize, JdbcSinkConfig.CHUNK_ROWS_MAX);
+            for (int from = 0; from < columns.size(); from += partRows) {
+                sendInOrder(
+                        statements, columns.toObjects(from, from + Math.min(partRows, columns.size() - from)), plain);
+            }
+        }
+    }
+
+    private void sendInOrder(ValueStatements statements, List<SinkRow> changes, Set<TableName> plain)
+            throws SQLException {
+        List<SinkRow> rows = isNetted ? changes : declaredKeys.mergeUpdates(statements, changes);
+        int start = 0;
+        for (int end = 1; end <= rows.size(); end++) {
+            if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {
+                List<SinkRow> alike = rows.subList(start, end);
+                send(statements, !plain.contains(alike.get(0).target().table()), alike);
+                renumber(statements, alike);
+                current = null;
+                database.onRows();
+                start = end;
+            }
+        }
+    }
+
+    private boolean sendColumns(ValueStatements statements, ColumnarRows rows, Set<TableName> plain)
+            throws SQLException {
+        SinkRow first = rows.get(0);
+        current = new Sent(first.target().table(), true);
+        boolean isSent = !plain.contains(first.target().table())
+                && !first.isSearched()
+                && bulk.writeColumns(statements.connection(), rows);
+        current = null;
+        database.onRows();
+        return isSent;
+    }
+
+    /** Sets whether superseded rows are left out. A delete may then miss its row, and an insert find one, without any fault. */
+    void setNetted(boolean netted) {
+        isNetted = netted;
+    }
+
+    private void send(ValueStatements statements, boolean inBulk, List<SinkRow> rows) throws SQLException {
+        if (rows.isEmpty()) {
+            return;
+        }
+        SinkRow first = rows.get(0);
+        TableName table = first.target().table();
+        if (first.deletesByValues()) {
+            current = new Sent(table, false);
+            if (!deleteByValues(statements, rows) && !isNetted && warned.add(table)) {
+                Code.UNVERIFIED.warn(
+                        "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
+                        database.terms().of(table));
+            }
+        } else if (first.action() == SinkRow.Action.RESPELL || first.action() == SinkRow.Action.DELETE_AS_SPELLED) {
+            current = new Sent(table, false);
+            for (List<SinkRow> group : KeySearch.byNulls(rows)) {
+                KeySearch.sendBySpelling(statements, group);
+            }
+        } else if (rows.stream().anyMatch(SinkRow::isSearched)) {
+            send(
+                    statements,
+                    inBulk,
+                    rows.stream().filter(row -> !row.isSearched()).toList());
+            for (List<SinkRow> group :
+                    KeySearch.groups(rows.stream().filter(SinkRow::isSearched).toList())) {
+                current = new Sent(table, false);
+                send(statements, inBulk, search(statements, group));
+            }
+        } else {
+            List<SinkRow> alike = first.action() == SinkRow.Action.UPSERT && dialect.upsertsKeyOnce()
+                    ? SinkRow.lastOfEachKey(rows)
+                    : rows;
+            current = new Sent(table, true);
+            if (!inBulk || !bulk.write(statements.connection(), alike)) {
+                current = new Sent(table, false);
+                executeAlike(statements, alike);
+            }
+        }
+    }
+
+    /** Returns whether each delete has found its row. Only a {@link BulkWriter.Keyless} gets more than one row. */
+    private boolean deleteByValues(ValueStatements statements, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        return (first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless)
+                ? keyless.writeKeyless(statements.connection(), rows) >= rows.size()
+                : KeySearch.deleteByValues(statements, first);
+    }
+
+    /** Updates the identity columns that are not in the key. A plain upsert or update may not set them. */
+    private void renumber(ValueStatements statements, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        if (first.action() != SinkRow.Action.UPSERT && first.action() != SinkRow.Action.UPDATE) {
+            return;
+        }
+        for (TableColumn column : first.target().otherColumns()) {
+            if (column.identity() && !first.target().identity().contains(column.name())) {
+                for (List<SinkRow> group : KeySearch.groups(rows)) {
+                    KeySearch.byKey(statements, group.get(0)).renumber(column, group);
+                }
+            }
+        }
+    }
+
+    /** Changes the rows that exist, and returns the inserts that are left. */
+    private List<SinkRow> search(ValueStatements statements, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        var search = KeySearch.byKey(statements, first);
+        if (first.action() == SinkRow.Action.DELETE) {
+            search.delete(rows);
+            return List.of();
+        }
+        KeySearch.Found found = search.find(rows);
+        search.update(found.present());
+        List<SinkRow> missing = found.missing();
+        if (first.unavailable() != null && !missing.isEmpty()) {
+            throw RefusedRowException.missing(first);
+        }
+        return first.action() == SinkRow.Action.UPSERT
+                ? missing.stream().map(row -> row.as(SinkRow.Action.INSERT)).toList()
+                : List.of();
+    }
+
+    /**
+     * Returns whether a table has left out a row without an error, as its trigger may. A driver that joins several rows in one statement does not
+     * tell. It returns true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
+     */
+    boolean takeIgnoredRows(TableName table) {
+        return ignoring.replace(table, false, true);
+    }
+
+    /** Returns the statement that has just failed, or null. */
+    @Nullable
+    Sent takeFailed() {
+        Sent failed = current;
+        current = null;
+        continued = null;
+        return failed;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    private boolean isSameStatement(SinkRow first, SinkRow row) {
+        if (!first.deletesByValues()) {
+            // Each interim row has a target of its own.
+            boolean areWhole = first.unavailable() == null && row.unavailable() == null;
+            return row.action() == first.action()
+                    && (row.target() == first.target()
+                            || (areWhole && row.target().equals(first.target())));
+        }
+        // A Keyless writer runs its inserts before its deletes, so it gets no insert that a key could refuse.
+        boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
+        return mayJoin
+                && bulk instanceof BulkWriter.Keyless
+                && first.target().keys() == 0
+                && row.target().equals(first.target());
+    }
+
+    private String upsert(Target target) {
+        Upsert last = upserts.get(target.table());
+        if (last == null || !last.target().equals(target)) {
+            last = new Upsert(target, dialect.upsert(target.table(), target.keyColumns(), target.otherColumns()));
+            upserts.put(target.table(), last);
+        }
+        return last.sql();
+    }
+
+    private void executeAlike(ValueStatements statements, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        Target target = first.target();
+        List<TableColumn> columns = target.columns();
+        int[] all = IntStream.range(0, columns.size()).toArray();
+        switch (first.action()) {
+            case INSERT, UPSERT -> {
+                boolean inserts = first.action() == SinkRow.Action.INSERT;
+                String sql = inserts ? dialect.insertRow(target.table(), columns) : upsert(target);
+                // An upsert that has nothing to update leaves a present row alone.
+                if (!statements.batch(sql, all, rows)
+                        && (inserts || !target.otherColumns().stream().allMatch(TableColumn::identity))) {
+                    ignoring.putIfAbsent(target.table(), false);
+                }
+            }
+            case UPDATE -> {
+                var search = KeySearch.byUniqueKey(statements, target);
+                if (first.unavailable() != null
+                        && search.find(List.of(first)).present().isEmpty()) {
+                    throw RefusedRowException.missing(first);
+                }
+                search.update(rows);
+            }
+            case DELETE -> statements.batch(dialect.delete(target.table(), target.names()), all, rows);
+            default -> throw new IllegalArgumentException(first.action() + " has no plain statement");
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.history.Histories;
+import dev.millrace.connector.jdbc.sink.offset.Partitions;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
+import dev.millrace.connector.jdbc.sink.row.RowMaker;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a task that all its steps use.
+ *
+ * @param histories null unless the sink keeps a history
+ */
+public record SinkParts(
+        Database database,
+        JdbcSinkConfig config,
+        LongSupplier clockMs,
+        long heldBytesMax,
+        RowPreparer rows,
+        Transactions transactions,
+        NetChanges net,
+        Partitions partitions,
+        WaitingRows waiting,
+        BadRecords badRecords,
+        CascadeGuard cascades,
+        Replacement replacement,
+        @Nullable Histories histories) {
+
+    public static SinkParts of(
+            Database database,
+            JdbcSinkConfig config,
+            LongSupplier clockMs,
+            long heldBytesMax,
+            Tables tables,
+            @Nullable SinkOffsets offsets,
+            BadRecords badRecords) {
+        var waiting =
+                new WaitingRows(config.identity(), new ForeignKeys(database), config.patience(), heldBytesMax, clockMs);
+        var partitions = new Partitions(config, offsets, waiting, tables);
+        var maker = new RowMaker(config.rowRules(), tables, config.dialect().types());
+        Histories histories = config.keepsHistory()
+                ? new Histories(database, config.rowRules(), tables, partitions, InstantSource.system())
+                : null;
+        var replacement = new Replacement(database, partitions.retiredRows(), tables, maker, config.batchSize());
+        var net = new NetChanges(new ForeignKeys(database));
+        return new SinkParts(
+                database,
+                config,
+                clockMs,
+                heldBytesMax,
+                new RowPreparer(database, tables, maker, net, waiting, replacement, histories),
+                new Transactions(database, config.batchSize(), histories),
+                net,
+                partitions,
+                waiting,
+                badRecords,
+                new CascadeGuard(database, net, badRecords, config),
+                replacement,
+                histories);
+    }
+
+    /** Returns the tables that the sink has made, by their notes beside the stored offsets. */
+    public static DescribedTables describedTables(
+            JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {
+        SinkOffsets offsets = config.usesDescriptions() ? stored : null;
+        TableNotes notes = new TableNotes(database, offsets == null ? null : offsets.notesStore(), config.connector());
+        Set<String> begun = new HashSet<>();
+        if (offsets != null) {
+            database.attempt(Database.FAILED, () -> {
+                offsets.read().keySet().forEach(partition -> begun.add(partition.topic()));
+                notes.reload();
+            });
+        }
+        return new DescribedTables(database, notes, config.descriptionRules(), begun);
+    }
+
+    /** Handles a single row that the database refuses: its table changes so that it fits, or else it goes to the {@link BadRecords}. */
+    void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
+        if (rows.isBad(record, row, refusal)) {
+            badRecords.refuse(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
+        }
+    }
+
+    /** Runs a transaction. If it fails for good, a table that someone has changed may be the cause. */
+    @Nullable
+    Refusal checkingTables(Supplier<@Nullable Refusal> transaction) {
+        try {
+            return transaction.get();
+        } catch (JdbiException e) {
+            if (!database.isTransient(e)) {
+                rows.checkTables();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.rows.contract.SinkStep;
+import dev.millrace.rows.contract.end.Trait;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Leads a step through its attempts. The first attempt streams the rows to the {@link StepWriter} as they come. If the database refuses a row, or a
+ * table has to change, the step is rolled back and starts over as an {@link OrderedStep}. If no order helps, it is split, and its records come
+ * again as {@link BatchSteps}. Task's thread only.
+ */
+public final class StepAttempts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StepAttempts.class);
+
+    /**
+     * Each restart follows a change of a table or of the rows that are set aside. After so many, the task pauses and shows that it is retrying.
+     * Those for a source's new key or type don't count, since the next step would repeat them all.
+     */
+    private static final int RESTARTS_MAX = 20;
+
+    /** A step waits this long for parents from other topics or sinks. Those may be waiting for its own rows. */
+    private static final long PARENTS_MS_MAX = 3_000;
+
+    private final SinkParts parts;
+    private final StepWriter writer;
+    private final Replacement replacement;
+
+    private @Nullable SinkStep step;
+    private @Nullable OrderedStep ordered;
+    private @Nullable Long parentsDueMs;
+
+    /** Whether the attempt has changed a table that its rollback takes away, so that no later attempt may build on that change. */
+    private boolean hasAlteredNewTable;
+
+    /** Whether a first attempt has failed at records that the worker's next step has too. That step is then ordered at once. */
+    private boolean needsOrder;
+
+    public StepAttempts(SinkParts parts, StepWriter writer) {
+        this.parts = parts;
+        this.writer = writer;
+        this.replacement = parts.replacement();
+    }
+
+    public boolean isOpen() {
+        return step != null;
+    }
+
+    /** Returns whether the open step is the worker's, which ends at a position. */
+    boolean isAtPosition() {
+        return !(step instanceof HeldStep);
+    }
+
+    /** Takes a batch, and returns whether its step is committed. After an exception, the step is rolled back. */
+    public boolean write(SinkStep given, List<SinkRecord> batch, Set<String> completed) {
+        if (!given.equals(step)) {
+            begin(given, completed);
+        }
+        if (ordered == null && isAtPosition() && (needsOrder || wouldLockFile(given))) {
+            rollBack();
+            given.restart();
+            return false;
+        }
+        try {
+            boolean isComplete = ordered == null ? stream(given, batch) : order(ordered, given, batch);
+            if (isComplete) {
+                commit();
+            } else {
+                writer.keepAlive();
+            }
+            return isComplete;
+        } catch (RuntimeException e) {
+            rollBack();
+            recover(given, e);
+            return false;
+        }
+    }
+
+    /** An embedded database would stay locked while the source is read. */
+    private boolean wouldLockFile(SinkStep given) {
+        JdbcSinkConfig config = parts.config();
+        return given.isOpenEnded()
+                && config.dialect().traits(config.connection().url()).contains(Trait.IN_PROCESS);
+    }
+
+    private void begin(SinkStep given, Set<String> completed) {
+        rollBack();
+        if (given.restarts() == 0 || hasAlteredNewTable) {
+            replacement.discard();
+        }
+        hasAlteredNewTable = false;
+        replacement.onAttempt(completed);
+        Optional.ofNullable(parts.histories()).ifPresent(histories -> histories.onAttempt(completed));
+        step = given;
+        ordered = given.restarts() == 0 ? null : new OrderedStep(given, this, writer, parts);
+        parts.transactions().setNetted(ordered != null);
+    }
+
+    /** Takes a batch of the first attempt, and returns whether it was the last. */
+    private boolean stream(SinkStep current, List<SinkRecord> batch) {
+        if (writer.isEmpty() && isAtPosition()) {
+            beforeFirstRows(current, batch);
+        }
+        Chunk rows = chunkOf(batch);
+        if (!writer.hasRoomFor(rows)) {
+            writer.send();
+        }
+        writer.add(rows);
+        if (current.isLastBatch()) {
+            writer.sendLast();
+        } else if (writer.isFull()) {
+            writer.send();
+        }
+        return current.isLastBatch();
+    }
+
+    /** The tables of a first load are created within its transaction where that works, so that no reader finds them empty. */
+    private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
+        long newPartitions = batch.stream()
+                .filter(record -> record.originalKafkaOffset() == 0)
+                .count();
+        boolean mayBeLoad =
+                current.isOpenEnded() || (newPartitions > 0 && newPartitions <= LongTransaction.NEW_TABLES_MAX);
+        if (mayBeLoad && parts.config().dialect().altersInTransactions() && !replacement.isActive()) {
+            parts.database().createTablesIn(writer.transaction());
+            parts.database().ifRolledBack(parts.rows()::forget);
+        }
+    }
+
+    private Chunk chunkOf(List<SinkRecord> batch) {
+        List<SinkRecord> fresh = parts.partitions().continueWith(batch) ? batch : fresh(batch);
+        try {
+            return parts.rows().chunkOf(fresh, isAtPosition());
+        } catch (RowException | AlterationException e) {
+            if (!writer.isEmpty()) { // These rows are made for their tables as they are now.
+                writer.send();
+                writer.await();
+            }
+            return Chunk.of(parts.rows().prepare(fresh, isAtPosition(), this::alterNewTable, (record, error) -> {
+                throw new GivenUpException("a record makes no row", false);
+            }));
+        }
+    }
+
+    /**
+     * Alters a table within the transaction that has created it, so that a first load need not start over. That would lock out the readers of
+     * any other table. And in a topic of several partitions, the records from before and after the change come in any order.
+     */
+    private void alterNewTable(AlterationException alteration) {
+        String topic = alteration.record().originalTopic();
+        if (parts.database().isNew(topic) && parts.partitions().hasOnePartitionOf(topic)) {
+            int before = replacement.followedChanges();
+            hasAlteredNewTable = true;
+            if (replacement.follow(alteration) && replacement.followedChanges() > before) {
+                throw new RowPreparer.TablesChangedException();
+            }
+        }
+        throw new GivenUpException("a table must be altered", false);
+    }
+
+    /** Returns the records that are not written yet. They may reveal that a stored offset belongs to an earlier topic. */
+    List<SinkRecord> fresh(List<SinkRecord> batch) {
+        if (!parts.partitions().areRegular(batch)) {
+            throw new GivenUpException(
+                    "earlier rows wait for their parents, or a new topic is compared with its table", true);
+        }
+        List<SinkRecord> fresh = parts.partitions().fresh(batch, Set.of());
+        if (fresh.size() < batch.size() && !parts.partitions().areRegular(batch)) {
+            throw new GivenUpException("a topic begins again", false);
+        }
+        return fresh;
+    }
+
+    /** Takes a batch of a later attempt, and returns whether all rows are sent. Large chunks save passes, so only the memory limits them. */
+    private boolean order(OrderedStep attempt, SinkStep current, List<SinkRecord> batch) {
+        writer.add(Chunk.of(attempt.itemsOf(batch)));
+        return (writer.isMemoryFull() || current.isLastBatch())
+                && attempt.write(writer.take().items());
+    }
+
+    private void commit() {
+        JdbiException refusal = writer.commit();
+        if (refusal != null) {
+            if (ordered != null && ordered.awaitsParents()) {
+                Database database = parts.database();
+                throw parts.badRecords().awaitCorrection(database.explain(refusal), database.shown(refusal));
+            }
+            throw ordered == null ? new GivenUpException("a deferred check has failed", false) : awaitParents();
+        }
+        if (isAtPosition()) {
+            parentsDueMs = null;
+            needsOrder = false;
+            parts.badRecords().endStep();
+        }
+        end();
+        if (replacement.isActive()) {
+            replacement.afterCommit();
+        }
+    }
+
+    /** Returns the end of an attempt in which a key refuses a row that other topics or sinks may make valid. */
+    RuntimeException awaitParents() {
+        if (isAtPosition()) {
+            long nowMs = parts.clockMs().getAsLong();
+            parentsDueMs = parentsDueMs == null ? nowMs + PARENTS_MS_MAX : parentsDueMs;
+            if (nowMs < parentsDueMs) {
+                return new RetriableException("a row waits for its parent");
+            }
+        }
+        return new GivenUpException("a foreign key or a deferred check refuses a row at its end", true);
+    }
+
+    /** Has a step that is rolled back start over or split. Throws the cause if neither can help. */
+    private void recover(SinkStep failed, RuntimeException cause) {
+        if (cause instanceof SinkOffsets.MovedException) {
+            parts.partitions().reload();
+            // The next attempt skips the records that are written, so it must not replace a table with the rest.
+            replacement.discard();
+        } else if (cause instanceof RowPreparer.TablesChangedException
+                || (cause instanceof JdbiException e
+                        && !parts.database().isTransient(e)
+                        && parts.rows().haveTablesChanged())) {
+            parts.rows().forget();
+        } else if (!(cause instanceof GivenUpException || cause instanceof LongTransaction.EndedException)) {
+            throw cause;
+        }
+        boolean splits = cause instanceof GivenUpException e && e.splits && !hasAlteredNewTable;
+        if (!(failed instanceof HeldStep)) {
+            needsOrder = !splits && (needsOrder || cause instanceof GivenUpException);
+        }
+        if (splits) {
+            failed.split(String.valueOf(cause.getMessage()));
+        } else if (failed.restarts() - replacement.followedChanges() >= RESTARTS_MAX) {
+            throw new RetriableException(
+                    "a transaction has started over " + RESTARTS_MAX + " times, as after deadlocks with other writers");
+        } else {
+            LOG.debug("a step starts over: reason={}", cause.getMessage());
+            failed.restart();
+        }
+    }
+
+    /** Undoes the open step, if there is one. */
+    public void rollBack() {
+        if (step != null) {
+            writer.rollBack();
+            end();
+        }
+    }
+
+    private void end() {
+        parts.transactions().setNetted(false);
+        step = null;
+        ordered = null;
+    }
+}

@@ -1,0 +1,252 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.history.Histories;
+import dev.millrace.connector.jdbc.sink.offset.Partitions;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes steps. A step is one transaction that has rows, and the offsets of their records. The writer streams: it gathers rows in a {@link Chunk}
+ * while the database works on the chunk before. So a refusal shows at a later call, as a {@link GivenUpException}, and the caller then calls
+ * {@link #rollBack}. Task's thread only.
+ */
+public final class StepWriter {
+
+    /** Leaves room for the chunk in the database and the next one, and for a batch beyond the limit in each. */
+    private static final int CHUNKS_PER_MEMORY = 3;
+
+    /** The memory of the chunks of all tasks of this worker. Beyond the limit, they gather nothing. */
+    private static final AtomicLong HELD_BYTES = new AtomicLong();
+
+    private final SinkParts parts;
+    private final JdbcSinkConfig config;
+    private final Replacement replacement;
+    private final @Nullable Histories histories;
+    private final long heldBytesMax;
+
+    private Chunk chunk = new Chunk();
+
+    /** Waits for the work that the database has got last; null if that is done. */
+    private @Nullable Runnable running;
+
+    private long runningBytes;
+
+    /** The transaction of a step that needs several requests. */
+    private @Nullable LongTransaction transaction;
+
+    private long pingMs;
+
+    public StepWriter(SinkParts parts) {
+        this.parts = parts;
+        this.config = parts.config();
+        this.replacement = parts.replacement();
+        this.histories = parts.histories();
+        this.heldBytesMax = parts.heldBytesMax();
+    }
+
+    /** Returns whether the present step has neither rows nor a transaction. */
+    boolean isEmpty() {
+        return transaction == null && chunk.isEmpty();
+    }
+
+    boolean hasRoomFor(Chunk next) {
+        return chunk.isEmpty() || chunk.size() + next.size() <= config.chunkRowsMax(chunk.staysColumnarWith(next));
+    }
+
+    void add(Chunk next) {
+        chunk.add(next);
+        HELD_BYTES.addAndGet(next.heapBytes());
+    }
+
+    /** Returns whether the gathered rows should be sent. */
+    boolean isFull() {
+        return chunk.size() >= config.chunkRowsMax(chunk.isColumnar())
+                || chunk.heapBytes() >= heldBytesMax / CHUNKS_PER_MEMORY
+                || isMemoryFull();
+    }
+
+    boolean isMemoryFull() {
+        return HELD_BYTES.get() >= heldBytesMax;
+    }
+
+    /** Removes the gathered rows. */
+    Chunk take() {
+        Chunk taken = chunk;
+        chunk = new Chunk();
+        HELD_BYTES.addAndGet(-taken.heapBytes());
+        return taken;
+    }
+
+    /** Sends the gathered rows as a part of the step, whose transaction stays open. */
+    void send() {
+        Chunk taken = take();
+        List<SinkRow> rows = taken.rows(parts.net());
+        requireOrder(taken.hasDeletes() && rows.stream().anyMatch(this::mayDeleteTooEarly));
+        start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
+    }
+
+    /** Such a delete could cascade to children that get another parent, or be the first half of an update. */
+    private boolean mayDeleteTooEarly(SinkRow row) {
+        return (row.action() == SinkRow.Action.DELETE || row.action() == SinkRow.Action.DELETE_AS_SPELLED)
+                && (row.target().hasDeclaredKey()
+                        || parts.net().isParent(row.target().table()));
+    }
+
+    private static void requireOrder(boolean isDeleteTooEarly) {
+        if (isDeleteTooEarly) {
+            throw new GivenUpException("a delete must wait for later rows", false);
+        }
+    }
+
+    /** Starts to commit the gathered rows as a whole step. The next step can be gathered meanwhile. */
+    void startCommit(Runnable onCommitted) {
+        Chunk taken = take();
+        start(taken, taken.rows(parts.net()), parts.database()::startTransaction, move -> {
+            move.committed();
+            onCommitted.run();
+        });
+    }
+
+    private void start(Chunk taken, List<SinkRow> rows, Transactions.Scope scope, Consumer<Partitions.Move> onDone) {
+        await();
+        Partitions.Move move = taken.moveIn(parts.partitions());
+        BooleanSupplier isAccepted = parts.transactions().start(move.storeWith(taken::addKeysTo), rows, scope);
+        running = () -> {
+            requireAccepted(isAccepted.getAsBoolean());
+            onDone.accept(move);
+        };
+        runningBytes = taken.heapBytes();
+        HELD_BYTES.addAndGet(runningBytes);
+        if (runningBytes > heldBytesMax) {
+            await(); // A mirror's large transaction leaves no memory for the next one.
+        }
+    }
+
+    private static void requireAccepted(boolean isAccepted) {
+        if (!isAccepted) {
+            throw new GivenUpException("a row is refused", false);
+        }
+    }
+
+    /** Waits until the database has done all that it has got. */
+    void await() {
+        Runnable work = running;
+        try {
+            if (work != null) {
+                work.run();
+            }
+        } finally {
+            forgetRunning();
+        }
+    }
+
+    private void forgetRunning() {
+        running = null;
+        HELD_BYTES.addAndGet(-runningBytes);
+        runningBytes = 0;
+    }
+
+    /** Sends the last rows of a step. If those are all that the step has to do, the same request commits them. */
+    void sendLast() {
+        Chunk taken = take();
+        List<SinkRow> rows = taken.rows(parts.net());
+        requireOrder(taken.hasDeletes() && parts.net().cascadesBeforeWrite(rows));
+        if (transaction != null || replacement.isActive() || (histories != null && histories.renews())) {
+            start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
+        } else if (!taken.isEmpty()) {
+            Partitions.Move move = taken.moveIn(parts.partitions());
+            requireAccepted(commit(move, taken, rows, parts.net().hasDeferrableKeys()) == null);
+        }
+    }
+
+    /**
+     * Commits a whole step in one request, and returns null unless the database refuses a row.
+     *
+     * @param rows the rows of the chunk that are written now, in their order
+     * @param defers whether deferrable keys are checked at the end
+     */
+    @Nullable
+    Refusal commit(Partitions.Move move, Chunk all, List<SinkRow> rows, boolean defers) {
+        Refusal refusal = parts.transactions().write(move.storeWith(all::addKeysTo), rows, defers);
+        if (refusal == null) {
+            move.committed();
+        }
+        return refusal;
+    }
+
+    /** Returns the step's transaction, which begins at the first call. */
+    LongTransaction transaction() {
+        if (transaction == null) {
+            transaction = parts.database().begin();
+            pingMs = parts.clockMs().getAsLong();
+            String deferral = config.dialect().deferChecks();
+            if (deferral != null) {
+                transaction.start(handle -> handle.execute(deferral), false).await();
+            }
+        }
+        replacement.deleteDue(transaction, false);
+        if (histories != null) {
+            histories.beforeRows(transaction);
+        }
+        return transaction;
+    }
+
+    /** Keeps the database from taking the open transaction for that of a lost worker. */
+    void keepAlive() {
+        long nowMs = parts.clockMs().getAsLong();
+        if (transaction != null && config.idleTimeoutMs() > 0 && nowMs - pingMs >= config.idleTimeoutMs() / 4) {
+            pingMs = nowMs;
+            await();
+            running = transaction.start(handle -> handle.execute("SELECT 1"), false)::await;
+        }
+    }
+
+    /** Ends a step whose rows are all sent. Returns null unless a deferred check refuses one of them. */
+    @Nullable
+    JdbiException commit() {
+        await();
+        if (replacement.isActive()) {
+            replacement.beforeCommit(transaction());
+        }
+        if (histories != null && histories.renews()) {
+            histories.beforeCommit(transaction());
+        }
+        try {
+            if (transaction != null) {
+                transaction.commit();
+                parts.database().createTablesIn(null);
+            }
+        } catch (JdbiException e) {
+            if (parts.database().kindOf(e).isOfRecord()) {
+                return e;
+            }
+            throw e;
+        }
+        end(true);
+        return null;
+    }
+
+    /** Undoes the open step, and drops the gathered rows. */
+    public void rollBack() {
+        parts.database().rollBack();
+        end(false);
+    }
+
+    private void end(boolean isCommitted) {
+        parts.partitions().endStep(isCommitted);
+        if (histories != null) {
+            histories.endStep();
+        }
+        take();
+        forgetRunning();
+        transaction = null;
+    }
+}

@@ -1,0 +1,207 @@
+package dev.millrace.connector.jdbc.sink.write;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.sink.history.Histories;
+import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Text;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the transactions that write rows, and tells the refusal of a row from a failure of the database. */
+public final class Transactions {
+
+    /** The database has refused one of a transaction's rows. */
+    public record Refusal(JdbiException cause, SQLException failure, FailureKind kind) {
+
+        boolean byForeignKey() {
+            return kind == FailureKind.FOREIGN_KEY;
+        }
+    }
+
+    /** Starts work in a transaction of its own, or in an open one. */
+    interface Scope {
+        Database.Running start(HandleConsumer<SQLException> work);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
+    private static final int CONFLICTS_MAX = 5;
+
+    private final Database database;
+    private final Dialect dialect;
+    private final RowStatements statements;
+    private final @Nullable Histories histories;
+
+    /** The tables that have taken plain statements after a bulk statement had failed. */
+    private Set<TableName> plainTables = Set.of();
+
+    private @Nullable TableName failedTable;
+
+    public Transactions(Database database, int batchSize) {
+        this(database, batchSize, null);
+    }
+
+    Transactions(Database database, int batchSize, @Nullable Histories histories) {
+        this.histories = histories;
+        this.database = database;
+        this.dialect = database.dialect();
+        this.statements = new RowStatements(database, batchSize);
+    }
+
+    /**
+     * Writes rows in one transaction. Returns null when it is committed.
+     *
+     * @param offsets changes the stored offsets; first, so that a replaced task waits there and then learns of its replacement
+     * @param defers whether deferrable keys are checked at the end
+     * @throws JdbiException when the database has failed
+     */
+    public @Nullable Refusal write(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers) {
+        return run(offsets, rows, defers, database::startTransaction);
+    }
+
+    /** Starts a transaction that is rolled back at its end. */
+    Database.Running startTrial(HandleConsumer<SQLException> work) {
+        return database.startTransaction(handle -> {
+            work.useHandle(handle);
+            handle.getConnection().rollback();
+        });
+    }
+
+    /** See {@link RowStatements#takeIgnoredRows}. */
+    public boolean takeIgnoredRows(TableName table) {
+        return statements.takeIgnoredRows(table);
+    }
+
+    /** See {@link RowStatements#setNetted}. */
+    void setNetted(boolean isNetted) {
+        statements.setNetted(isNetted);
+    }
+
+    @Nullable
+    Refusal run(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers, Scope scope) {
+        String deferral = defers ? dialect.deferChecks() : null;
+        Set<TableName> plain = new HashSet<>(plainTables);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                start(offsets, rows, deferral, plain, scope).await();
+                plainTables = plain;
+                return null;
+            } catch (JdbiException e) {
+                RowStatements.Sent failed = statements.takeFailed();
+                failedTable = failed == null ? null : failed.table();
+                SQLException failure = Database.cause(e);
+                FailureKind kind =
+                        failure instanceof RowStatements.RefusedRowException ? FailureKind.ROW : database.kindOf(e);
+                if (kind == FailureKind.CONFLICT && attempt < CONFLICTS_MAX) {
+                    // At once, before the worker's long pause.
+                    LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
+                } else if (failure != null && !rows.isEmpty() && kind.isOfRecord()) {
+                    return new Refusal(e, failure, kind);
+                } else if (failed != null && failed.inBulk() && !database.isTransient(e)) {
+                    LOG.info(
+                            "bulk statement refused, tries plain ones: table={} error={}",
+                            failed.table(),
+                            database.explain(e));
+                    plain.add(failed.table());
+                } else {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Starts a single attempt of {@link #write}. The supplier waits for it and tells whether it was committed; it throws only
+     * for an outage, since {@link #write} handles all other failures when it meets them again.
+     */
+    BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows, Scope scope) {
+        Database.Running running = start(offsets, rows, null, plainTables, scope);
+        return () -> {
+            try {
+                running.await();
+                return true;
+            } catch (SinkOffsets.MovedException e) {
+                return false;
+            } catch (JdbiException e) {
+                statements.takeFailed();
+                if (database.isTransient(e) && database.kindOf(e) != FailureKind.CONFLICT) {
+                    throw e;
+                }
+                LOG.debug("transaction refused, runs again in parts: error={}", database.explain(e));
+                return false;
+            }
+        };
+    }
+
+    private Database.Running start(
+            HandleConsumer<SQLException> offsets,
+            List<SinkRow> rows,
+            @Nullable String deferral,
+            Set<TableName> plain,
+            Scope scope) {
+        return scope.start(handle -> {
+            offsets.useHandle(handle);
+            if (deferral != null) {
+                handle.execute(deferral);
+            }
+            var values = new ValueStatements(handle.getConnection(), dialect);
+            statements.execute(values, histories == null ? rows : histories.apply(values, rows), plain);
+        });
+    }
+
+    /** Returns the table in which the last transaction has failed, if any, as "table NAME: ". */
+    public Text takeFailedTable() {
+        TableName table = failedTable;
+        failedTable = null;
+        return table == null ? Text.of() : Text.of("table ", database.terms().of(table), ": ");
+    }
+
+    /** Returns the reason for the refusal of a single row, with its table and, where a value is at fault, its column. */
+    public Text explain(SinkRow row, Refusal refusal) {
+        if (refusal.failure() instanceof RowStatements.RefusedRowException own) {
+            return Text.of(Printable.line(String.valueOf(own.getMessage())));
+        }
+        TableName table = row.target().table();
+        Text place = Text.of("table ", database.terms().of(table));
+        boolean mayBeOfValue = !Set.of(FailureKind.FOREIGN_KEY, FailureKind.DUPLICATE_KEY, FailureKind.NULL)
+                .contains(refusal.kind());
+        for (int i = 0; i < row.values().length && mayBeOfValue; i++) {
+            TableColumn column = row.target().columns().get(i);
+            if (refuses(table, column, row.values()[i], refusal.failure())) {
+                place = Text.of("column ", database.terms().of(table, column.name()));
+                break;
+            }
+        }
+        return Text.of(place, ": ", database.explain(refusal.cause()));
+    }
+
+    private boolean refuses(TableName table, TableColumn column, @Nullable Object value, SQLException failure) {
+        String probe = dialect.probe(table, column);
+        if (probe == null || value == null) {
+            return false;
+        }
+        try {
+            database.run(
+                    handle -> new ValueStatements(handle.getConnection(), dialect).meetsRow(probe, List.of(value)));
+            return false;
+        } catch (JdbiException e) {
+            SQLException probed = Database.cause(e);
+            return probed != null && Objects.equals(probed.getSQLState(), failure.getSQLState());
+        }
+    }
+}
