@@ -72,7 +72,7 @@ enum BrokenRule {
 
     COMPARES_BEFORE_LOG_HAS_PASSED(
             WHOLE_STATES,
-            "connector.jdbc.source.Readings",
+            "connector.jdbc.source.mirror.Readings",
             "return followsLog() ? after(log.mark()::getAsBoolean, this::compare) : this::compare;",
             "return this::compare;"),
     KEEPS_OFFSETS_OF_ROLLBACK(
@@ -107,7 +107,7 @@ enum BrokenRule {
             HEALING, "connector.jdbc.sink.write.StepAttempts", "given.restarts() == 0 || hasAlteredNewTable", "false"),
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
-            "connector.jdbc.source.LogFollower",
+            "connector.jdbc.source.mirror.LogFollower",
             "sendHeartbeat(Math.min(lastCommitMs, markMs));",
             "sendHeartbeat(clock.millis());"),
     JUDGES_BY_BACKLOGS_ALONE(

@@ -2,11 +2,11 @@ package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
-import dev.millrace.connector.jdbc.source.OffsetFormat;
-import dev.millrace.connector.jdbc.source.RowSecurity;
-import dev.millrace.connector.jdbc.source.SourceConfig;
-import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableDescriptions;
+import dev.millrace.connector.jdbc.source.config.OffsetFormat;
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
+import dev.millrace.connector.jdbc.source.table.RowSecurity;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;

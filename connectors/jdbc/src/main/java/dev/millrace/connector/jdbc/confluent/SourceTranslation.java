@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.confluent;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
-import dev.millrace.connector.jdbc.source.SourceSettings;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
 import dev.millrace.connector.support.ForeignSettings;
 import java.util.Locale;
 import java.util.Map;

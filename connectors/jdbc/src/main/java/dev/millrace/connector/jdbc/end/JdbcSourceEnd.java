@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.end;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.config.SinkSettings;
-import dev.millrace.connector.jdbc.source.SourceSettings;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.KeyKind;

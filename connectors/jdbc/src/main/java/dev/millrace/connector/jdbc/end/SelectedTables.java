@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.end;
 
 import dev.millrace.connector.jdbc.sink.config.SinkSettings;
-import dev.millrace.connector.jdbc.source.SourceSettings;
-import dev.millrace.connector.jdbc.source.TableFilter;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
+import dev.millrace.connector.jdbc.source.config.TableFilter;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndDraft;

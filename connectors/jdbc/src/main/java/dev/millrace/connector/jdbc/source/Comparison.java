@@ -1,6 +1,8 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.source.table.Source;
 import dev.millrace.rows.contract.problem.Code;
 import java.time.Duration;
 import java.util.List;

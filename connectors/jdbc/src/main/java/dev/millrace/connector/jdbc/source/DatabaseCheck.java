@@ -1,8 +1,15 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.source.table.Following;
+import dev.millrace.connector.jdbc.source.table.Inheritance;
+import dev.millrace.connector.jdbc.source.table.ScanPlanner;
+import dev.millrace.connector.jdbc.source.table.SourceRelation;
+import dev.millrace.connector.jdbc.source.table.TableTopics;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;

@@ -1,9 +1,14 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
+import dev.millrace.connector.jdbc.source.mirror.LogMirror;
+import dev.millrace.connector.jdbc.source.mirror.MirrorStatus;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.source.table.ScanFactory;
+import dev.millrace.connector.jdbc.source.table.TableDiscovery;
 import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.LogStatus;
 import dev.millrace.rows.contract.SourceEvent;

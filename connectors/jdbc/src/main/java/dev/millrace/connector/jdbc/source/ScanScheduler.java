@@ -2,8 +2,13 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.connector.jdbc.source.scan.Scan;
+import dev.millrace.connector.jdbc.source.table.Source;
+import dev.millrace.connector.jdbc.source.table.TableDiscovery;
+import dev.millrace.connector.jdbc.source.table.UnreadableException;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.time.InstantSource;

@@ -1,7 +1,14 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.source.table.Inheritance;
+import dev.millrace.connector.jdbc.source.table.RelationRecords;
+import dev.millrace.connector.jdbc.source.table.ScanPlanner;
+import dev.millrace.connector.jdbc.source.table.SourceRelation;
+import dev.millrace.connector.jdbc.source.table.TableDefinitions;
+import dev.millrace.connector.jdbc.source.table.TableTopics;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.contract.Table;

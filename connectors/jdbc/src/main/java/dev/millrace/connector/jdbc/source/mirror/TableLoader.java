@@ -1,0 +1,188 @@
+package dev.millrace.connector.jdbc.source.mirror;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.config.OffsetFormat;
+import dev.millrace.connector.jdbc.source.config.ScanPlan;
+import dev.millrace.connector.jdbc.source.config.SourceConfig;
+import dev.millrace.connector.jdbc.source.config.SourceSettings;
+import dev.millrace.connector.jdbc.source.query.HeapShare;
+import dev.millrace.connector.jdbc.source.query.KeysetRows;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.source.record.RecordBatches;
+import dev.millrace.connector.jdbc.source.scan.BulkScan;
+import dev.millrace.connector.jdbc.source.scan.Cursor;
+import dev.millrace.connector.jdbc.source.scan.Scan;
+import dev.millrace.connector.jdbc.source.table.RelationRecords;
+import dev.millrace.connector.jdbc.source.table.RowSecurity;
+import dev.millrace.connector.jdbc.source.table.UnreadableException;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.SourceEvent;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all rows of tables on a thread and a connection of its own, so that the log goes on. One load at a time. */
+final class TableLoader implements AutoCloseable {
+
+    /**
+     * @param progress the offset at which to go on; empty for all rows
+     * @param state the rest of the table's offset, if the progress is to be stored; else empty
+     */
+    record Load(RelationRecords records, Map<String, ?> progress, Map<String, ?> state) {}
+
+    private final SourceConfig config;
+    private final Contact contact;
+    private final HeapShare heap;
+    private final RowSecurity security;
+    private final Consumer<List<SourceEvent>> batches;
+    private final InstantSource clock;
+    private final ExecutorService thread;
+    private volatile @Nullable Relations relations;
+    private volatile boolean isCancelled;
+
+    TableLoader(
+            SourceConfig config,
+            Contact contact,
+            HeapShare heap,
+            RowSecurity security,
+            Consumer<List<SourceEvent>> batches,
+            InstantSource clock) {
+        this.config = config;
+        this.contact = contact;
+        this.heap = heap;
+        this.security = security;
+        this.batches = batches;
+        this.clock = clock;
+        String name = Thread.currentThread().getName() + "-tables";
+        this.thread = Executors.newSingleThreadExecutor(work -> {
+            Thread daemon = new Thread(work, name);
+            daemon.setDaemon(true);
+            return daemon;
+        });
+    }
+
+    /**
+     * @param snapshot the statements that begin each transaction
+     * @param holdsSnapshot whether all tables are read in one transaction, since no log corrects their rows
+     */
+    Future<?> start(List<Load> loads, List<String> snapshot, boolean holdsSnapshot) {
+        isCancelled = false;
+        return thread.submit(() -> {
+            Relations open =
+                    relations == null ? config.relationsOf(Database.connect(config.connection, 0, contact)) : relations;
+            relations = open;
+            Session session = open.session();
+            session.beginWith(snapshot);
+            try {
+                if (holdsSnapshot) {
+                    session.holdSnapshot();
+                }
+                forEach(open, loads, this::read);
+                if (session.hasLostSnapshot()) {
+                    throw new ConnectException("the connection broke during a comparison, which is begun again");
+                }
+            } finally {
+                session.releaseSnapshot();
+            }
+            session.beginWith(List.of()); // The checks need the present catalog and policies.
+            forEach(open, loads, this::finish);
+        });
+    }
+
+    private static void forEach(Relations open, List<Load> loads, BiConsumer<Relations, Load> work) {
+        for (Load load : loads) {
+            try {
+                work.accept(open, load);
+            } catch (JdbiException | ConnectException e) {
+                throw UnreadableException.about(load.records().subject(), open.database(), e);
+            }
+        }
+    }
+
+    private void read(Relations open, Load load) {
+        RelationRecords records = load.records();
+        Session session = open.session();
+        ScanPlan plan = records.planner().plan(Instant.EPOCH).get(0);
+        Map<String, String> partition = plan.partitions().get(0);
+        var queries = plan.queries(records.planner().relation(), session.dialect());
+        OffsetFormat offsets = plan.offsetFormat(List.of());
+        int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
+        var output = new RecordBatches(partition, offsets, records.factory(), null, batchRows, batch -> {
+            send(batch, load);
+            session.database().onRows();
+        });
+        var cursor = new Cursor(
+                new KeysetRows(open, queries, records.reader(), heap, false, false).withBatches(config.prefersBatches),
+                offsets.read(load.progress()),
+                batchRows,
+                output);
+        for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
+            scan.step();
+        }
+    }
+
+    private void finish(Relations open, Load load) {
+        RelationRecords records = load.records();
+        records.planner().requireLostKey(open);
+        security.check(open, records);
+        boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
+        if (isEmpty
+                && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
+                && !records.schema().fields().isEmpty()) {
+            Map<String, String> partition =
+                    records.planner().plan(Instant.EPOCH).get(0).partitions().get(0);
+            batches.accept(
+                    SourceEvent.ofRows(List.of(records.factory().ofDefinition(partition, Map.of(), records.schema()))));
+        }
+    }
+
+    private void send(List<SourceRecord> batch, Load load) {
+        if (isCancelled) {
+            throw new CancellationException();
+        }
+        List<SourceEvent> events = new ArrayList<>(SourceEvent.ofRows(batch));
+        if (!load.state().isEmpty()) {
+            SourceRecord last = batch.get(batch.size() - 1);
+            Map<String, Object> offset = new HashMap<>(load.state());
+            offset.putAll(last.sourceOffset());
+            events.add(new SourceEvent.Progress(
+                    last.topic(), new SourceEvent.Offset(Mirror.tablePartition(last.topic()), offset)));
+        }
+        batches.accept(events);
+    }
+
+    /** Ends the load soon. */
+    void cancel() {
+        isCancelled = true;
+    }
+
+    @Override
+    public void close() {
+        cancel();
+        thread.execute(() -> {
+            if (relations != null) {
+                relations.database().close();
+            }
+        });
+        thread.shutdown();
+        Relations open = relations;
+        if (open != null) {
+            open.session().cancel();
+        }
+    }
+}
