@@ -43,7 +43,7 @@ public final class ConnectorLedger {
         filtered.add(records);
     }
 
-    void onCompared(long rows) {
+    public void onCompared(long rows) {
         compared = rows;
     }
 
@@ -53,7 +53,7 @@ public final class ConnectorLedger {
     }
 
     /** Notes a record that describes the empty table of a topic. */
-    void onEmptyTable(String topic) {
+    public void onEmptyTable(String topic) {
         emptyTables.add(topic);
     }
 
@@ -71,18 +71,18 @@ public final class ConnectorLedger {
                 .count();
     }
 
-    void onSourceSetAside() {
+    public void onSourceSetAside() {
         setAside.increment();
     }
 
     /** Notes where a sink task starts to read a partition. */
-    void onAssigned(TopicPartition partition, long position) {
+    public void onAssigned(TopicPartition partition, long position) {
         partitions
                 .computeIfAbsent(partition, first -> new PartitionLedger(position))
                 .onSeek(position);
     }
 
-    PartitionLedger of(TopicPartition partition) {
+    public PartitionLedger of(TopicPartition partition) {
         return partitions.computeIfAbsent(partition, first -> new PartitionLedger(0));
     }
 

@@ -28,8 +28,7 @@ public final class ConnectorOrders {
         lossRefusal = message;
     }
 
-    @Nullable
-    String lossRefusal() {
+    public @Nullable String lossRefusal() {
         return lossRefusal;
     }
 
@@ -38,7 +37,7 @@ public final class ConnectorOrders {
         endExpected = true;
     }
 
-    boolean isEndExpected() {
+    public boolean isEndExpected() {
         return endExpected;
     }
 
@@ -56,8 +55,7 @@ public final class ConnectorOrders {
         return end.isFlushed();
     }
 
-    @Nullable
-    InputEnd inputEnd() {
+    public @Nullable InputEnd inputEnd() {
         return inputEnd;
     }
 
@@ -66,7 +64,7 @@ public final class ConnectorOrders {
         commitRequests.incrementAndGet();
     }
 
-    long commitRequests() {
+    public long commitRequests() {
         return commitRequests.get();
     }
 }

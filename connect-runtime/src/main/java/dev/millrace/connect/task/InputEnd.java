@@ -8,7 +8,7 @@ import org.apache.kafka.common.TopicPartition;
  * The end of a sink's input, and how far its tasks are from it. No task flushes before all have reached the end: the records
  * of one task may wait for those of another. Thread-safe.
  */
-final class InputEnd {
+public final class InputEnd {
 
     enum Reach {
         /** Before the end, or beyond it because the input has grown. */
@@ -32,7 +32,7 @@ final class InputEnd {
     }
 
     /** Notes the state of a partition in its task. */
-    void onPosition(TopicPartition partition, long position, boolean held, boolean flushed) {
+    public void onPosition(TopicPartition partition, long position, boolean held, boolean flushed) {
         Long end = offsets.get(partition);
         if (end == null) {
             return;
@@ -45,7 +45,7 @@ final class InputEnd {
     }
 
     /** Returns whether no task has more to read. */
-    boolean isReached() {
+    public boolean isReached() {
         return !reached.containsValue(Reach.READING);
     }
 

@@ -9,17 +9,17 @@ import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.common.metrics.Sensor;
 
 /** Tracks the metrics of a connector's task, so that its replacement can register the same names. Thread-safe. */
-final class InstanceMetrics implements PluginMetrics {
+public final class InstanceMetrics implements PluginMetrics {
 
     private final PluginMetrics metrics;
     private final Set<MetricName> names = ConcurrentHashMap.newKeySet();
     private final Set<String> sensors = ConcurrentHashMap.newKeySet();
 
-    InstanceMetrics(PluginMetrics metrics) {
+    public InstanceMetrics(PluginMetrics metrics) {
         this.metrics = metrics;
     }
 
-    void clear() {
+    public void clear() {
         sensors.forEach(this::removeSensor);
         names.forEach(this::removeMetric);
     }

@@ -22,19 +22,19 @@ public final class Outages {
 
     private Outages() {}
 
-    static boolean explain(Throwable error) {
+    public static boolean explain(Throwable error) {
         return Causes.of(error).anyMatch(Outages::isOutage);
     }
 
     /** Returns whether a converter can't reach a service that it needs, such as a schema registry. */
-    static boolean ofConverter(Stage stage, Exception error) {
+    public static boolean ofConverter(Stage stage, Exception error) {
         return isConverter(stage)
                 && error instanceof RetriableException
                 && error.getCause() instanceof NetworkException;
     }
 
     /** Returns whether a converter would fail for any record: in an outage, or because its service refuses its settings. */
-    static boolean blockConverter(Stage stage, Exception error) {
+    public static boolean blockConverter(Stage stage, Exception error) {
         return ofConverter(stage, error)
                 || (isConverter(stage)
                         && error.getClass() == ConnectException.class

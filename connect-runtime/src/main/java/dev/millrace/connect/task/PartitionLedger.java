@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * Counts the records that a sink reads from one partition. A record counts once, however often a rewind, a retry or a
  * rebalance delivers it. Records before the first position belong to an earlier process and never count. Thread-safe.
  */
-final class PartitionLedger {
+public final class PartitionLedger {
 
     private static final int GAPS_MAX = 100;
     private static final int SET_ASIDE_REMEMBERED_MAX = 1_000;
@@ -49,7 +49,7 @@ final class PartitionLedger {
         rememberedFrom = offset;
     }
 
-    synchronized void onSeek(long offset) {
+    public synchronized void onSeek(long offset) {
         if (offset > end) {
             gaps.put(end, offset);
             end = offset;
@@ -63,11 +63,11 @@ final class PartitionLedger {
     }
 
     /** Counts a record. Returns whether it is read for the first time. */
-    synchronized boolean onRead(long offset) {
+    public synchronized boolean onRead(long offset) {
         return count(offset);
     }
 
-    synchronized void onRead(FetchedBlock records) {
+    public synchronized void onRead(FetchedBlock records) {
         for (int row = 0; row < records.size(); row++) {
             count(records.offset(row));
         }
@@ -103,12 +103,12 @@ final class PartitionLedger {
     }
 
     /** Counts a dropped record. Call it only for the record's first read. */
-    synchronized void onFiltered() {
+    public synchronized void onFiltered() {
         filtered++;
     }
 
     /** Counts a failed record. Connectors report those late and out of order, and also at a second delivery. */
-    synchronized void onSetAside(long offset) {
+    public synchronized void onSetAside(long offset) {
         boolean countedBefore = offset < rewoundEnd && offset < rememberedFrom;
         if (!countedBefore && setAsideOffsets.add(offset)) {
             setAside++;

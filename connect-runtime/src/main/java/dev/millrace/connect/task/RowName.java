@@ -23,7 +23,7 @@ public final class RowName {
                 : "the values " + text(PlainValues.decoded(record.valueSchema(), record.value()), VALUES_MAX);
     }
 
-    static boolean hasKey(ConnectRecord<?> record) {
+    public static boolean hasKey(ConnectRecord<?> record) {
         return record.key() != null
                 && !(record.key() instanceof Struct key && key.schema().fields().isEmpty());
     }

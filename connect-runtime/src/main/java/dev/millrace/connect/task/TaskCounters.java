@@ -65,11 +65,11 @@ public final class TaskCounters {
         return target;
     }
 
-    ConnectorLedger ledger() {
+    public ConnectorLedger ledger() {
         return ledger;
     }
 
-    void in(int records) {
+    public void in(int records) {
         in.addAndGet(records);
     }
 
@@ -78,17 +78,17 @@ public final class TaskCounters {
     }
 
     /** Counts records that a sink's connector has accepted, of which it has had some before. */
-    void delivered(int records, int again) {
+    public void delivered(int records, int again) {
         out.addAndGet(records);
         distinctOut.addAndGet(records - again);
     }
 
-    void skip() {
+    public void skip() {
         skipped.incrementAndGet();
     }
 
     /** Counts records of a source that the brokers have accepted. */
-    void produced(String topic, int records) {
+    public void produced(String topic, int records) {
         vitals.onPassed();
         ledger.onProduced(topic, records);
         out(records);
@@ -98,13 +98,13 @@ public final class TaskCounters {
     }
 
     /** Counts records of a source that a transformation or the connector has dropped. */
-    void dropped(int records) {
+    public void dropped(int records) {
         vitals.onPassed();
         ledger.onSourceFiltered(records);
         skipped.addAndGet(records);
     }
 
-    void fail(Problem error) {
+    public void fail(Problem error) {
         failed.incrementAndGet();
         lastError = error;
     }
@@ -114,24 +114,24 @@ public final class TaskCounters {
     }
 
     /** Notes why the task waits, without counting a failed record. */
-    void waitAfter(Problem error) {
+    public void waitAfter(Problem error) {
         retry();
         vitals.onSetback(error.orCode(Code.UNREACHABLE));
     }
 
-    void deadLetters(int records) {
+    public void deadLetters(int records) {
         deadLettered.addAndGet(records);
     }
 
-    void undelivered(int records) {
+    public void undelivered(int records) {
         undelivered = records;
     }
 
-    void lag(long records) {
+    public void lag(long records) {
         lag = records;
     }
 
-    void sourceTimes(Map<String, SourceTime> byWriter) {
+    public void sourceTimes(Map<String, SourceTime> byWriter) {
         sourceTimes = byWriter;
     }
 
@@ -140,7 +140,7 @@ public final class TaskCounters {
         return sourceTimes;
     }
 
-    void idle(boolean nothingToDo) {
+    public void idle(boolean nothingToDo) {
         Supplier<Optional<Boolean>> source = sourcesWord;
         Optional<Boolean> word = nothingToDo && source != null ? source.get() : Optional.empty();
         idle = nothingToDo && word.orElse(true);

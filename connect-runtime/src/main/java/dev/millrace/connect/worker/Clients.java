@@ -9,7 +9,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.PluginScope;
-import dev.millrace.connect.task.SoleTaskAssignor;
+import dev.millrace.connect.task.sink.SoleTaskAssignor;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.ClientFactory;

@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.internals.Topic;

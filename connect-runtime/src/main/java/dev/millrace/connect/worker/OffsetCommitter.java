@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.task.CommitSchedule;
+import dev.millrace.connect.task.source.CommitSchedule;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;

@@ -2,8 +2,8 @@ package dev.millrace.connect.worker;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.connect.task.ReplayCheck;
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayCheck;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.client.BoundedReader;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,10 +2,10 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Outages;
-import dev.millrace.connect.task.RecordStages;
-import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.task.convert.Converters;
+import dev.millrace.connect.task.convert.RecordStages;
+import dev.millrace.connect.task.convert.Transformations;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.task.ExactlyOnceDelivery;
-import dev.millrace.connect.task.OffsetWriter;
+import dev.millrace.connect.task.source.ExactlyOnceDelivery;
+import dev.millrace.connect.task.source.OffsetWriter;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.StorageLog;

@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.task.Alarm;
+import dev.millrace.connect.task.source.Alarm;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 

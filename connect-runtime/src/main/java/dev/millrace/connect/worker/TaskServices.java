@@ -2,11 +2,11 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.task.ErrorLog;
-import dev.millrace.connect.task.ErrorPolicy;
-import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.TopicsInUse;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.task.error.ErrorLog;
+import dev.millrace.connect.task.error.ErrorPolicy;
+import dev.millrace.connect.task.error.ErrorReporter;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import java.time.InstantSource;

@@ -6,7 +6,7 @@ import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 
 /** Drops all records. */
-final class DropAll<R extends ConnectRecord<R>> implements Transformation<R> {
+public final class DropAll<R extends ConnectRecord<R>> implements Transformation<R> {
 
     @Override
     public R apply(R record) {

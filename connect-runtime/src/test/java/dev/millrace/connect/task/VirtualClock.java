@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A clock that advances when a task waits. */
-final class VirtualClock implements TaskClock {
+public final class VirtualClock implements TaskClock {
 
-    long nowMs = 1_000_000;
-    boolean stopping;
-    final List<Long> pauses = new ArrayList<>();
+    public long nowMs = 1_000_000;
+    public boolean stopping;
+    public final List<Long> pauses = new ArrayList<>();
 
     @Override
     public long nowMs() {

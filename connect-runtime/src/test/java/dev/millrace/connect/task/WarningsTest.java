@@ -2,6 +2,7 @@ package dev.millrace.connect.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.task.error.Failures;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;

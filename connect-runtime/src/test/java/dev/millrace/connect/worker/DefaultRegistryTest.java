@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.plugin.SourceJar;
-import dev.millrace.connect.task.Converters;
+import dev.millrace.connect.task.convert.Converters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.millrace.connect.doubles.MemorySinkConnector;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.plugin.SourceJar;
-import dev.millrace.connect.task.Converters;
+import dev.millrace.connect.task.convert.Converters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

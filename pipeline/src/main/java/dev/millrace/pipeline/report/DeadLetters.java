@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.report;
 
-import dev.millrace.connect.task.ErrorHeaders;
+import dev.millrace.connect.task.error.ErrorHeaders;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.ShortFormWords;

@@ -13,8 +13,8 @@ import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.task.ReplayRecords;
-import dev.millrace.connect.task.TopicCreationRules;
+import dev.millrace.connect.task.error.ReplayRecords;
+import dev.millrace.connect.task.source.TopicCreationRules;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;

@@ -77,7 +77,7 @@ enum BrokenRule {
             "return this::compare;"),
     KEEPS_OFFSETS_OF_ROLLBACK(
             WHOLE_STATES,
-            "connect.task.MirrorOutbox",
+            "connect.task.mirror.MirrorOutbox",
             "delivery.rollBack(); offsets.onAbort();",
             "delivery.rollBack();"),
     SKIPS_RECORDS_OF_EARLIER_TERM(WHOLE_STATES, "streams.lockstep.StepLeader", """
@@ -123,7 +123,7 @@ enum BrokenRule {
     KEEPS_FORMER_ROWS_GREEN(
             TRUE_VERDICTS, "connector.jdbc.sink.offset.Restarts", "Code.UNVERIFIED.warn(", "Code.OTHER.warn("),
     KEEPS_LOST_BEGINNING_GREEN(
-            TRUE_VERDICTS, "connect.task.SinkOffsetReset", "Code.LOST_BEGINNING.warn(", "Code.OTHER.warn("),
+            TRUE_VERDICTS, "connect.task.sink.SinkOffsetReset", "Code.LOST_BEGINNING.warn(", "Code.OTHER.warn("),
     TRUSTS_RELOAD_AFTER_LOSS(
             TRUE_VERDICTS,
             "pipeline.operate.maintenance.Doubts",

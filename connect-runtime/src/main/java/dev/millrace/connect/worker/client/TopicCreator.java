@@ -4,7 +4,7 @@ import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.task.TaskClock;
-import dev.millrace.connect.task.TopicEnsurer;
+import dev.millrace.connect.task.source.TopicEnsurer;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package dev.millrace.connect.worker.client;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
-import dev.millrace.connect.task.TopicCreationRules;
+import dev.millrace.connect.task.source.TopicCreationRules;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.Collection;
 import java.util.HashMap;

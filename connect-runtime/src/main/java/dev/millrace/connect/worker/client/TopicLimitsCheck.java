@@ -1,9 +1,9 @@
 package dev.millrace.connect.worker.client;
 
-import dev.millrace.connect.task.ProduceCheck;
 import dev.millrace.connect.task.TaskClock;
-import dev.millrace.connect.task.TopicEnsurer;
-import dev.millrace.connect.task.TopicLimits;
+import dev.millrace.connect.task.source.ProduceCheck;
+import dev.millrace.connect.task.source.TopicEnsurer;
+import dev.millrace.connect.task.source.TopicLimits;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.HashMap;
 import java.util.Map;

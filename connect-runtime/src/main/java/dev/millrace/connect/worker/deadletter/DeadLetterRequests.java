@@ -2,9 +2,9 @@ package dev.millrace.connect.worker.deadletter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.task.PlainValues;
 import dev.millrace.connect.task.PluginScope;
+import dev.millrace.connect.task.error.ErrorHeaders;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorType;

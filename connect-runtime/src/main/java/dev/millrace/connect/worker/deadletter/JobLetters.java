@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker.deadletter;
 
 import dev.millrace.connect.job.AbstractJobConnector;
-import dev.millrace.connect.task.ErrorHeaders;
+import dev.millrace.connect.task.error.ErrorHeaders;
 import dev.millrace.connect.worker.DefaultRegistry;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;

@@ -3,7 +3,7 @@ package dev.millrace.connect.worker.deadletter;
 import dev.millrace.connect.health.LetterCounts;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.WorkId;
-import dev.millrace.connect.task.ErrorHeaders;
+import dev.millrace.connect.task.error.ErrorHeaders;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.DeadLetter;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;

@@ -1,10 +1,10 @@
 package dev.millrace.connect.worker.deadletter;
 
-import dev.millrace.connect.task.RecordStages;
-import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.task.TaskClock;
-import dev.millrace.connect.task.TopicCreationRules;
-import dev.millrace.connect.task.TopicEnsurer;
+import dev.millrace.connect.task.convert.RecordStages;
+import dev.millrace.connect.task.error.ReplayRecords;
+import dev.millrace.connect.task.source.TopicCreationRules;
+import dev.millrace.connect.task.source.TopicEnsurer;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.DeadLetterParts;
 import dev.millrace.connect.worker.RequestRefusedException;

@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker.deadletter;
 
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.answer.DeadLetter;
 import dev.millrace.connect.worker.client.BoundedReader;
 import java.util.BitSet;

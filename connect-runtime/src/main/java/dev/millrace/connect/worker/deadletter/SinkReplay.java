@@ -2,8 +2,8 @@ package dev.millrace.connect.worker.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connect.task.ErrorHeaders;
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ErrorHeaders;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RecordIdentity;

@@ -1,14 +1,14 @@
 package dev.millrace.connect.worker.deadletter;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
-import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Outages;
-import dev.millrace.connect.task.RecordStages;
-import dev.millrace.connect.task.ReplayRecords;
-import dev.millrace.connect.task.SourceDeadLetters;
-import dev.millrace.connect.task.SourceLetters;
 import dev.millrace.connect.task.TaskClock;
-import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.task.convert.Converters;
+import dev.millrace.connect.task.convert.RecordStages;
+import dev.millrace.connect.task.convert.Transformations;
+import dev.millrace.connect.task.error.ReplayRecords;
+import dev.millrace.connect.task.error.SourceLetters;
+import dev.millrace.connect.task.source.SourceDeadLetters;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RecordIdentity;

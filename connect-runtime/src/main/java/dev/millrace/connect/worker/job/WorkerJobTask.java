@@ -3,8 +3,8 @@ package dev.millrace.connect.worker.job;
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.job.JobPulse;
-import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.task.error.Failures;
 import org.jspecify.annotations.Nullable;
 
 /** Watches an instance of a job, which works on threads of its own. */

@@ -1,8 +1,8 @@
 package dev.millrace.connect.worker.preview;
 
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.task.SourceContext;
-import dev.millrace.connect.task.SourceInstance;
+import dev.millrace.connect.task.source.SourceContext;
+import dev.millrace.connect.task.source.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
 import dev.millrace.rows.connect.Mirror;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.PlainValues;
-import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.task.convert.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.Secrets;
 import dev.millrace.rows.contract.end.SettingRole;

@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker.preview;
 
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.task.SourceInstance;
+import dev.millrace.connect.task.source.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;

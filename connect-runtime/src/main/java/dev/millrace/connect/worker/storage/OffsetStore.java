@@ -1,8 +1,8 @@
 package dev.millrace.connect.worker.storage;
 
-import dev.millrace.connect.task.OffsetRecords;
-import dev.millrace.connect.task.OffsetRecords.Partition;
-import dev.millrace.connect.task.OffsetWriter;
+import dev.millrace.connect.task.source.OffsetRecords;
+import dev.millrace.connect.task.source.OffsetRecords.Partition;
+import dev.millrace.connect.task.source.OffsetWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import dev.millrace.connect.health.Symptoms.Evidence;
 import dev.millrace.connect.health.Symptoms.Standstill;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.health.Vitals;
-import dev.millrace.connect.task.Failures;
+import dev.millrace.connect.task.error.Failures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashSet;

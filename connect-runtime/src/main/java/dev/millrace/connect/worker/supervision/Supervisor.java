@@ -2,7 +2,7 @@ package dev.millrace.connect.worker.supervision;
 
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.RestartPolicy;
-import dev.millrace.connect.task.Failures;
+import dev.millrace.connect.task.error.Failures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker.supervision;
 
 import dev.millrace.connect.secret.KnownSecrets;
-import dev.millrace.connect.task.Failures;
+import dev.millrace.connect.task.error.Failures;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.WarningListener;

@@ -2,10 +2,10 @@ package dev.millrace.connect.worker.verify;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.task.Converters;
-import dev.millrace.connect.task.RecordStages;
-import dev.millrace.connect.task.SourceInstance;
-import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.task.convert.Converters;
+import dev.millrace.connect.task.convert.RecordStages;
+import dev.millrace.connect.task.convert.Transformations;
+import dev.millrace.connect.task.source.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;

@@ -4,7 +4,7 @@ import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.deploy.history.Footprint;
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.InternalTopics;
 import dev.millrace.connect.worker.storage.ClusterAdmin;

@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.operate.purge;
 
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.deployment.Footprints;
 import dev.millrace.pipeline.Plural;

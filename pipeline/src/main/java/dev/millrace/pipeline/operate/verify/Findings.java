@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.connect.task.Outages;
-import dev.millrace.connect.task.RecordStages;
+import dev.millrace.connect.task.convert.RecordStages;
 import dev.millrace.connect.verify.RowDifference;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.pipeline.Plural;

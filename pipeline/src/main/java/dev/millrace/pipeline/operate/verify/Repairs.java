@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
-import dev.millrace.connect.task.RecordStages;
+import dev.millrace.connect.task.convert.RecordStages;
 import dev.millrace.connect.verify.RowBag;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.verify.TargetRepair;

@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.connect.mirror.MirrorRecords;
-import dev.millrace.connect.task.Converters;
+import dev.millrace.connect.task.convert.Converters;
 import dev.millrace.connect.verify.RowBag;
 import dev.millrace.connect.verify.RowComparison;
 import dev.millrace.connect.verify.RowDifference;

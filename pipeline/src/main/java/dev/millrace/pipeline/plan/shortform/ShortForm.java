@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.plugin.Ends;
-import dev.millrace.connect.task.TopicCreationRules;
+import dev.millrace.connect.task.source.TopicCreationRules;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Format;

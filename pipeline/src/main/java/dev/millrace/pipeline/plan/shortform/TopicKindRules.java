@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.deploy.TopicKind;
-import dev.millrace.connect.task.TopicCreationRules;
+import dev.millrace.connect.task.source.TopicCreationRules;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;

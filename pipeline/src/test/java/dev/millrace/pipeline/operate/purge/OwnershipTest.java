@@ -3,7 +3,7 @@ package dev.millrace.pipeline.operate.purge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.deploy.history.Footprint;
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

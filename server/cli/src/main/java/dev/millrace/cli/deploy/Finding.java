@@ -2,7 +2,7 @@ package dev.millrace.cli.deploy;
 
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.deploy.Diagnostic;
-import dev.millrace.connect.task.Failures;
+import dev.millrace.connect.task.error.Failures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.ShortFormWords;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Right;
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.server.config.ServerConfig;
 import java.net.http.HttpResponse;

@@ -2,7 +2,7 @@ package dev.millrace.console.graph;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.deadletter.SettledLetters;
 import dev.millrace.operations.cluster.Deadline;

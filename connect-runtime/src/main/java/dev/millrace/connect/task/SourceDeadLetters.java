@@ -1,4 +1,0 @@
-package dev.millrace.connect.task;
-
-/** The dead letter queue of a source. The task's own producer writes the letters, in place of the failed records. */
-public record SourceDeadLetters(SourceLetters letters, ProduceCheck check, LetterOrder order) {}

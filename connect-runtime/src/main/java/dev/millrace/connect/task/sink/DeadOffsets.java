@@ -1,0 +1,105 @@
+package dev.millrace.connect.task.sink;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the offsets of a sink's latest dead letters, also in the metadata of its commits. A search reads them again, and
+ * so does a connector that stores its own offsets after a restart. They would get a second letter, or after a fix be
+ * written and then replayed too. Task's thread only.
+ */
+final class DeadOffsets {
+
+    private static final int RANGES_MAX = 1_000;
+
+    /** A step may be read again as a whole, so more are kept until their offsets are committed. */
+    private static final int UNCOMMITTED_RANGES_MAX = 100_000;
+
+    /** Fits the default of offset.metadata.max.bytes. */
+    private static final int COMMITTED_RANGES_MAX = 50;
+
+    private static final String PREFIX = "dead-letters=";
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,18})-(\\d{1,18})@(-?\\d{1,18})\\b");
+
+    /** By partition and first offset. */
+    private final Map<TopicPartition, NavigableMap<Long, Range>> ranges = new HashMap<>();
+
+    /** Adjacent offsets. A recreated topic has later timestamps there. */
+    private record Range(long first, long last, long timestampMax) {}
+
+    void add(ConsumerRecord<byte[], byte[]> record) {
+        NavigableMap<Long, Range> known = of(new TopicPartition(record.topic(), record.partition()));
+        Map.Entry<Long, Range> before = known.lowerEntry(record.offset());
+        Range range = (before != null && before.getValue().last() == record.offset() - 1)
+                ? new Range(
+                        before.getKey(),
+                        record.offset(),
+                        Math.max(before.getValue().timestampMax(), record.timestamp()))
+                : new Range(record.offset(), record.offset(), record.timestamp());
+        known.put(range.first(), range);
+        if (known.size() > UNCOMMITTED_RANGES_MAX) {
+            known.pollFirstEntry();
+        }
+    }
+
+    private NavigableMap<Long, Range> of(TopicPartition partition) {
+        return ranges.computeIfAbsent(partition, first -> new TreeMap<>());
+    }
+
+    boolean hasLetter(TopicPartition partition, ConsumerRecord<byte[], byte[]> record) {
+        NavigableMap<Long, Range> known = ranges.get(partition);
+        Map.Entry<Long, Range> range = known == null ? null : known.floorEntry(record.offset());
+        return range != null
+                && record.offset() <= range.getValue().last()
+                && record.timestamp() <= range.getValue().timestampMax();
+    }
+
+    /** Returns whether a record at or after an offset may have a letter. */
+    boolean hasLetterFrom(TopicPartition partition, long offset) {
+        NavigableMap<Long, Range> known = ranges.get(partition);
+        return known != null && !known.isEmpty() && known.lastEntry().getValue().last() >= offset;
+    }
+
+    /** Adds the latest ranges to an offset without metadata. All letters must be acknowledged. */
+    OffsetAndMetadata annotate(TopicPartition partition, OffsetAndMetadata offset) {
+        NavigableMap<Long, Range> known = ranges.get(partition);
+        if (known == null) {
+            return offset;
+        }
+        while (known.size() > RANGES_MAX && known.firstKey() < offset.offset()) {
+            known.pollFirstEntry();
+        }
+        return new OffsetAndMetadata(
+                offset.offset(),
+                offset.leaderEpoch(),
+                known.descendingMap().values().stream()
+                        .limit(COMMITTED_RANGES_MAX)
+                        .map(range -> range.first() + "-" + range.last() + "@" + range.timestampMax())
+                        .collect(Collectors.joining(",", PREFIX, "")));
+    }
+
+    void restore(TopicPartition partition, @Nullable OffsetAndMetadata committed) {
+        if (committed != null && committed.metadata().startsWith(PREFIX)) {
+            RANGE.matcher(committed.metadata())
+                    .results()
+                    .map(match -> new Range(
+                            Long.parseLong(match.group(1)),
+                            Long.parseLong(match.group(2)),
+                            Long.parseLong(match.group(3))))
+                    .forEach(range -> of(partition).put(range.first(), range));
+        }
+    }
+
+    void remove(Collection<TopicPartition> partitions) {
+        ranges.keySet().removeAll(partitions);
+    }
+}
