@@ -2,7 +2,7 @@ package dev.millrace.connect.rest;
 
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Annotations;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.PUT;

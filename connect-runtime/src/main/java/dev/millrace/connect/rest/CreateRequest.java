@@ -2,7 +2,7 @@ package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.plan.TargetState;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;

@@ -3,6 +3,8 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.code.CodeCluster;
 import dev.millrace.connect.worker.code.CodeStore;
+import dev.millrace.connect.worker.config.Clients;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

@@ -6,6 +6,7 @@ import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.answer.ConnectorInfo;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.LinkedHashMap;
 import java.util.Map;

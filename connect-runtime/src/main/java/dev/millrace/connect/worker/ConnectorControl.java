@@ -9,6 +9,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.storage.DueRepairs;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.rows.contract.problem.Code;

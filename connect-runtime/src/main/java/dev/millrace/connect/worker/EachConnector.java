@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -4,6 +4,7 @@ import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.worker.config.PluginCalls;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.TableSource;

@@ -5,6 +5,8 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.PluginScope;
+import dev.millrace.connect.worker.config.RequestSettings;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import jakarta.ws.rs.core.Configurable;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import dev.millrace.connect.worker.offset.OffsetRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.worker.config.Clients;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.OffsetStore;

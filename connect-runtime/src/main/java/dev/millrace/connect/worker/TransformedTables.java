@@ -2,6 +2,7 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.task.convert.Transformations;
+import dev.millrace.connect.worker.config.ConfiguredPlugins;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.connect.Zeros;
 import dev.millrace.rows.contract.Table;

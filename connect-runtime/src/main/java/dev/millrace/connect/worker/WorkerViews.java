@@ -12,6 +12,7 @@ import dev.millrace.connect.worker.answer.PluginInfo;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.WorkerMetrics;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.definition.PluginDefinition;
 import dev.millrace.connect.worker.supervision.LocalMetrics;
 import dev.millrace.connect.worker.supervision.LocalProgress;

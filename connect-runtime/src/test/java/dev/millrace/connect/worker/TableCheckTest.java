@@ -3,6 +3,9 @@ package dev.millrace.connect.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.worker.config.ConfiguredPlugins;
+import dev.millrace.connect.worker.config.Secrets;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSource;

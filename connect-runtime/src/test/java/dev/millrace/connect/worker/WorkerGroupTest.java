@@ -16,6 +16,8 @@ import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.client.ClientFactory;
+import dev.millrace.connect.worker.config.RequestRefusedException;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.testing.Patience;
 import java.nio.file.Path;

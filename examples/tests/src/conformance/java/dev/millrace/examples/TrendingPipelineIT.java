@@ -10,7 +10,7 @@ import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.examples.trending.StraightComputation;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclarationReader;

@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.declaration;
 
-import dev.millrace.connect.worker.DefaultRegistry;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.DefaultRegistry;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.streams.StreamsConfig;

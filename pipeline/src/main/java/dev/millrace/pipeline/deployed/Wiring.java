@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.deployed;
 
 import dev.millrace.connect.plugin.UsualSettings;
-import dev.millrace.connect.worker.InternalTopics;
+import dev.millrace.connect.worker.config.InternalTopics;
 import dev.millrace.pipeline.graph.DeadLetterTopics;
 import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.graph.Subscriber;

@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.graph;
 
-import dev.millrace.connect.worker.Clients;
+import dev.millrace.connect.worker.config.Clients;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.HookUrl;

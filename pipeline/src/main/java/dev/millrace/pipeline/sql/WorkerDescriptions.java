@@ -1,10 +1,10 @@
 package dev.millrace.pipeline.sql;
 
 import dev.millrace.connect.plugin.Plugins;
-import dev.millrace.connect.worker.ConfiguredPlugins;
-import dev.millrace.connect.worker.Secrets;
 import dev.millrace.connect.worker.TableCheck;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.ConfiguredPlugins;
+import dev.millrace.connect.worker.config.Secrets;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.streams.config.KnownKeys;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.testing;
 
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URL;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.task.convert.RecordStages;
-import dev.millrace.connect.worker.DefaultRegistry;
+import dev.millrace.connect.worker.config.DefaultRegistry;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;

@@ -2,7 +2,7 @@ package dev.millrace.pipeline.simulation;
 
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.pipeline.expiry.Expiry;

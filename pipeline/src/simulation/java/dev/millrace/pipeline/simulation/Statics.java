@@ -51,7 +51,8 @@ public final class Statics {
     /** A killed process returns no permits, so shared ones would run out after some thousand seeds. */
     public static Object pluginCallers() {
         return ofProcess(
-                "pluginCallers", () -> construct("dev.millrace.connect.worker.CallPermits", 32, Duration.ofSeconds(5)));
+                "pluginCallers",
+                () -> construct("dev.millrace.connect.worker.config.CallPermits", 32, Duration.ofSeconds(5)));
     }
 
     /** Calls a constructor that the product does not make public. It is chosen by its number of parameters. */

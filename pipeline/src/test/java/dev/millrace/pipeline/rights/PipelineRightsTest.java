@@ -2,7 +2,7 @@ package dev.millrace.pipeline.rights;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.pipeline.plan.Plan;

@@ -3,7 +3,7 @@ package dev.millrace.pipeline.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.DeclarationReader;

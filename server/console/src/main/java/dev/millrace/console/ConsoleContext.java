@@ -2,8 +2,8 @@ package dev.millrace.console;
 
 import dev.millrace.connect.access.BrokerLogin;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.RequestRefusedException;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.console.layout.Layouts;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.shared.SharedCluster;

@@ -2,8 +2,8 @@ package dev.millrace.connect.worker.deadletter;
 
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.task.error.ErrorHeaders;
-import dev.millrace.connect.worker.DefaultRegistry;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.DefaultRegistry;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.util.HashMap;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.task.error.ErrorHeaders;
 import dev.millrace.connect.task.error.ReplayRecords;
-import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RecordIdentity;
-import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connect.worker.SinkRows;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.config.Clients;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.factory.RecordIdentity;
+import dev.millrace.connect.worker.factory.SinkRows;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.Arrays;
 import java.util.HashMap;

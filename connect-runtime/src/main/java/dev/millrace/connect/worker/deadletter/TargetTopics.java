@@ -1,10 +1,10 @@
 package dev.millrace.connect.worker.deadletter;
 
-import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.InternalTopics;
-import dev.millrace.connect.worker.OwnTopics;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.config.Clients;
+import dev.millrace.connect.worker.config.InternalTopics;
+import dev.millrace.connect.worker.config.OwnTopics;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.deploy.history.Inventory;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

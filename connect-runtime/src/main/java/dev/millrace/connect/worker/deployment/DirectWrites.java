@@ -7,7 +7,7 @@ import dev.millrace.connect.deploy.StepwiseCluster;
 import dev.millrace.connect.deploy.history.RolloutRecorder;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

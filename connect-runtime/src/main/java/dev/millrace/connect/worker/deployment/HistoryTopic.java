@@ -1,8 +1,8 @@
 package dev.millrace.connect.worker.deployment;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.storage.StorageTopics;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

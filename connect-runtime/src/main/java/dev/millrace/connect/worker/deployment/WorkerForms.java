@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker.deployment;
 
 import dev.millrace.connect.deploy.history.ConfigForms;
-import dev.millrace.connect.worker.ConfigSecrets;
+import dev.millrace.connect.worker.config.ConfigSecrets;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;

@@ -3,7 +3,7 @@ package dev.millrace.connect.worker.preview;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.source.SourceContext;
 import dev.millrace.connect.task.source.SourceInstance;
-import dev.millrace.connect.worker.ConfiguredPlugins;
+import dev.millrace.connect.worker.config.ConfiguredPlugins;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.TableSourceTask;

@@ -1,9 +1,9 @@
 package dev.millrace.connect.worker.preview;
 
 import dev.millrace.connect.task.RecordPosition;
-import dev.millrace.connect.worker.OwnTopics;
-import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.config.OwnTopics;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;

@@ -2,7 +2,7 @@ package dev.millrace.connect.worker.preview;
 
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.source.SourceInstance;
-import dev.millrace.connect.worker.ConfiguredPlugins;
+import dev.millrace.connect.worker.config.ConfiguredPlugins;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.end.SourceEnd;

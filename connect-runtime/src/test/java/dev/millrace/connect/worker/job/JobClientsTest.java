@@ -2,7 +2,7 @@ package dev.millrace.connect.worker.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.secret.ProvidedValues;
-import dev.millrace.connect.worker.ExpiringProvider;
+import dev.millrace.connect.worker.config.ExpiringProvider;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -17,7 +17,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.ProvidedValues;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.WorkerTask;
-import dev.millrace.connect.worker.ExpiringProvider;
+import dev.millrace.connect.worker.config.ExpiringProvider;
 import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.storage.PlanStore;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.millrace.pipeline.operate.maintenance;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.await.PartWatch;

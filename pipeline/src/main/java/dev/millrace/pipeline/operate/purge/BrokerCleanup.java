@@ -6,7 +6,7 @@ import dev.millrace.connect.access.Right;
 import dev.millrace.connect.deploy.history.Footprint;
 import dev.millrace.connect.task.error.ReplayRecords;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.InternalTopics;
+import dev.millrace.connect.worker.config.InternalTopics;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.millrace.pipeline.operate.purge;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.history.Footprint;
 import dev.millrace.connect.task.error.ReplayRecords;
-import dev.millrace.connect.worker.Clients;
+import dev.millrace.connect.worker.config.Clients;
 import dev.millrace.connect.worker.deployment.Footprints;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;

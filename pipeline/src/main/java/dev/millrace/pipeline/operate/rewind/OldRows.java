@@ -1,9 +1,9 @@
 package dev.millrace.pipeline.operate.rewind;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
-import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.config.Clients;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.connect.TableDescription;

@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.operate.runner;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationRequest;

@@ -5,7 +5,7 @@ import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.deploy.Change;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.OperationRequest.Action;
 import jakarta.ws.rs.Consumes;

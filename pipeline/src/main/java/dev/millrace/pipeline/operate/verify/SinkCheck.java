@@ -6,7 +6,7 @@ import dev.millrace.connect.verify.RowComparison;
 import dev.millrace.connect.verify.RowDifference;
 import dev.millrace.connect.verify.RowSides;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.ScratchFile;
+import dev.millrace.connect.worker.factory.ScratchFile;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.rows.connect.TableDescription;

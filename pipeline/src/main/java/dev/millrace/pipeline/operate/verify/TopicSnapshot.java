@@ -2,8 +2,8 @@ package dev.millrace.pipeline.operate.verify;
 
 import dev.millrace.connect.mirror.ExternalSort;
 import dev.millrace.connect.verify.RowComparison;
-import dev.millrace.connect.worker.ScratchFile;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.factory.ScratchFile;
 import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.connect.verify.TargetRow;
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ final class ProductRewriter extends ClassVisitor {
     private static final Map<String, String> STATICS = Map.of(
             "dev/millrace/connect/whole/HeldMemory.HEAP",
             "heldMemory",
-            "dev/millrace/connect/worker/PluginCalls.CALLERS",
+            "dev/millrace/connect/worker/config/PluginCalls.CALLERS",
             "pluginCallers",
             "dev/millrace/connector/jdbc/dialect/Dialects.ALL",
             "dialects",

@@ -4,7 +4,7 @@ import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.RunDescriptions;
 import dev.millrace.connect.plugin.Ends;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.plan.Plan;

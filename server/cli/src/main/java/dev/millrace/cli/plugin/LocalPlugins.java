@@ -2,7 +2,7 @@ package dev.millrace.cli.plugin;
 
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugins;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.plan.shortform.Expressions;
 import dev.millrace.server.UserError;

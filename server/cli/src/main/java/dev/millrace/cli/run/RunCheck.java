@@ -4,7 +4,7 @@ import dev.millrace.cli.deploy.Finding;
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectorCheck;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.Part;

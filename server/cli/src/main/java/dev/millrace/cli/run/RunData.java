@@ -6,7 +6,7 @@ import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugins;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.declaration.DeclaredConnector;

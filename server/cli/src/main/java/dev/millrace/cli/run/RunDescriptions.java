@@ -3,7 +3,7 @@ package dev.millrace.cli.run;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.graph.Account;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.RequestRefusedException;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.api.PeerAnswers;
 import dev.millrace.console.jobs.DetailsQuestion;

@@ -1,7 +1,7 @@
 package dev.millrace.console.api;
 
 import dev.millrace.connect.rest.ErrorMapper;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.cluster.ClusterException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;

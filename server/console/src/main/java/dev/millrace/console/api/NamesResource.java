@@ -2,7 +2,7 @@ package dev.millrace.console.api;
 
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.operations.schemas.Subjects;

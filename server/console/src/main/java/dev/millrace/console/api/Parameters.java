@@ -1,6 +1,6 @@
 package dev.millrace.console.api;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the parameters and bodies of requests. */

@@ -10,7 +10,7 @@ import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.access.Right;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.identity.Identity;
 import dev.millrace.operations.cluster.Catalog;

@@ -4,7 +4,7 @@ import dev.millrace.connect.access.BrokerLogin;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.MissingRightsException;
 import dev.millrace.connect.access.Right;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;

@@ -2,10 +2,10 @@ package dev.millrace.console.jobs;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobTask;
 import java.util.List;

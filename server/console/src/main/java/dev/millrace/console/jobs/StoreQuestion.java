@@ -1,7 +1,7 @@
 package dev.millrace.console.jobs;
 
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.peers.Question;
 import dev.millrace.pipeline.PipelineException;

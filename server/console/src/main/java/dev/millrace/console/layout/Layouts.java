@@ -1,6 +1,6 @@
 package dev.millrace.console.layout;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.pipeline.code.JarFolder;
 import java.io.File;
 import java.util.List;

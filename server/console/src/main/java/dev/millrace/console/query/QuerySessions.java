@@ -3,7 +3,7 @@ package dev.millrace.console.query;
 import dev.millrace.connect.access.BrokerLogin;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.Right;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.identity.Identity;
 import dev.millrace.operations.cluster.Deadline;

@@ -1,7 +1,7 @@
 package dev.millrace.console.records;
 
 import dev.millrace.connect.access.Right;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.identity.Identity;
 import dev.millrace.operations.records.Sender;

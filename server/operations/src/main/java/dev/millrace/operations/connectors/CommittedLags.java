@@ -1,7 +1,7 @@
 package dev.millrace.operations.connectors;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.cluster.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package dev.millrace.operations.connectors;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.preview.Preview;
 import dev.millrace.rows.contract.problem.Problem;

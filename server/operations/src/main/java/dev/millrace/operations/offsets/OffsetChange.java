@@ -2,7 +2,7 @@ package dev.millrace.operations.offsets;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.TargetState;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.List;

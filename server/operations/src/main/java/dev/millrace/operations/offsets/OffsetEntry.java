@@ -3,7 +3,7 @@ package dev.millrace.operations.offsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.List;
 
 /** A partition with its offset, in the JSON of Kafka Connect (KIP-875). A null node stands for no offset. */

@@ -2,7 +2,7 @@ package dev.millrace.operations.offsets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.deploy.PartitionRange;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.cluster.groups.Place;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.millrace.operations.offsets;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.List;
 
 /** Selects partitions of a sink. An empty list selects all. */

@@ -1,6 +1,6 @@
 package dev.millrace.operations.records;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.records.format.Draft;
 import dev.millrace.operations.records.format.RecordEncoder;
 import dev.millrace.operations.records.read.Partitions;

@@ -3,7 +3,7 @@ package dev.millrace.server.assembly;
 import dev.millrace.broker.Broker;
 import dev.millrace.connect.rest.ExtensionComponents;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.api.ConsoleResources;
 import dev.millrace.console.api.PeerAnswers;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.HttpsSettings;
 import dev.millrace.server.config.LoginSettings;

@@ -4,7 +4,7 @@ import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.pipeline.operate.runner.OperationRunner;
 import dev.millrace.schemas.client.SaslCredentials;
 import dev.millrace.server.UserError;

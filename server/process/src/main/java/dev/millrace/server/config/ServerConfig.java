@@ -1,7 +1,7 @@
 package dev.millrace.server.config;
 
 import dev.millrace.connect.secret.LiteralSecrets;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.server.UserError;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;

@@ -1,7 +1,7 @@
 package dev.millrace.server.config;
 
 import dev.millrace.connect.secret.SecretPatterns;
-import dev.millrace.connect.worker.Secrets;
+import dev.millrace.connect.worker.config.Secrets;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.server.UserError;
 import java.util.HashMap;

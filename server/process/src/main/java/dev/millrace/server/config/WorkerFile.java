@@ -1,6 +1,6 @@
 package dev.millrace.server.config;
 
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

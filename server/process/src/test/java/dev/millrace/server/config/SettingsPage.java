@@ -5,7 +5,7 @@ import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.config.SecuritySettings;
-import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.streams.config.Settings;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.millrace.cli.command.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.records.Sender;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.millrace.cli.command.records;
 
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.records.read.Start;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,6 +1,6 @@
 package dev.millrace.cli.command.records;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.records.read.Scan;
 import dev.millrace.operations.records.read.Start;
 import dev.millrace.server.UserError;

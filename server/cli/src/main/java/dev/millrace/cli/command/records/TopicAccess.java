@@ -6,7 +6,7 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.RegistryOptions;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.records.Sender;
 import dev.millrace.operations.records.format.Format;
 import dev.millrace.operations.records.read.ScanConsumer;

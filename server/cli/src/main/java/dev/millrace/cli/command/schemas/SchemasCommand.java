@@ -6,7 +6,7 @@ import dev.millrace.cli.command.RegistryOptions;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.schemas.Subjects;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;

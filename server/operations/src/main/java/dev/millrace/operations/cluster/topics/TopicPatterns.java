@@ -1,7 +1,7 @@
 package dev.millrace.operations.cluster.topics;
 
 import dev.millrace.connect.deploy.TopicKind;
-import dev.millrace.connect.worker.InternalTopics;
+import dev.millrace.connect.worker.config.InternalTopics;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.operations.cluster.Setting;

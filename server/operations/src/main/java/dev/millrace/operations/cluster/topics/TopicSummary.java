@@ -1,6 +1,6 @@
 package dev.millrace.operations.cluster.topics;
 
-import dev.millrace.connect.worker.InternalTopics;
+import dev.millrace.connect.worker.config.InternalTopics;
 import dev.millrace.operations.cluster.Orders;
 import dev.millrace.operations.cluster.Sums;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.PluginScope;
-import dev.millrace.connect.worker.DefaultRegistry;
+import dev.millrace.connect.worker.config.DefaultRegistry;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.RegistryRefusedException;

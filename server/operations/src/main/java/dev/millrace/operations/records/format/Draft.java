@@ -1,6 +1,6 @@
 package dev.millrace.operations.records.format;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

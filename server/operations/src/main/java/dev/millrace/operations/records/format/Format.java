@@ -1,7 +1,7 @@
 package dev.millrace.operations.records.format;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.millrace.operations.records.read;
 
 import dev.millrace.connect.access.BrokerLogin;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.millrace.operations.records.read;
 
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

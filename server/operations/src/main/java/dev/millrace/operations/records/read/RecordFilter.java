@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.task.PluginScope;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.operations.records.format.Codecs;
 import dev.millrace.operations.records.format.Decoded;
 import dev.millrace.operations.records.format.Format;
