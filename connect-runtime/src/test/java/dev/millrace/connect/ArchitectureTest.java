@@ -53,7 +53,7 @@ class ArchitectureTest {
             .layer("worker")
             .definedBy(
                     "dev.millrace.connect.worker",
-                    "dev.millrace.connect.worker.[code|deadletter|deployment|preview|supervision|client|definition|job|verify]")
+                    "dev.millrace.connect.worker.[code|config|factory|offset|deadletter|deployment|preview|supervision|client|definition|job|verify]")
             .layer("job")
             .definedBy("dev.millrace.connect.job..")
             .layer("storage")
@@ -108,6 +108,52 @@ class ArchitectureTest {
             .mayOnlyAccessLayers("statemachine")
             .whereLayer("builtin")
             .mayNotBeAccessedByAnyLayer();
+
+    @ArchTest
+    static final ArchRule packages_of_tasks_use_those_below_them_only = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("sink")
+            .definedBy("..connect.task.sink")
+            .layer("mirror")
+            .definedBy("..connect.task.mirror")
+            .layer("source")
+            .definedBy("..connect.task.source")
+            .layer("convert")
+            .definedBy("..connect.task.convert")
+            .layer("error")
+            .definedBy("..connect.task.error")
+            .layer("task")
+            .definedBy("dev.millrace.connect.task")
+            .whereLayer("sink")
+            .mayOnlyAccessLayers("convert", "error", "task")
+            .whereLayer("mirror")
+            .mayOnlyAccessLayers("source", "convert", "error", "task")
+            .whereLayer("source")
+            .mayOnlyAccessLayers("convert", "error", "task")
+            .whereLayer("convert")
+            .mayOnlyAccessLayers("error", "task")
+            .whereLayer("error")
+            .mayOnlyAccessLayers("task")
+            .whereLayer("task")
+            .mayNotAccessAnyLayer();
+
+    @ArchTest
+    static final ArchRule packages_of_the_worker_use_those_below_them_only = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("worker")
+            .definedBy("dev.millrace.connect.worker")
+            .layer("factory")
+            .definedBy("..connect.worker.factory")
+            .layer("offset")
+            .definedBy("..connect.worker.offset")
+            .layer("config")
+            .definedBy("..connect.worker.config")
+            .whereLayer("factory")
+            .mayOnlyAccessLayers("offset", "config")
+            .whereLayer("offset")
+            .mayOnlyAccessLayers("config")
+            .whereLayer("config")
+            .mayNotAccessAnyLayer();
 
     @ArchTest
     static final ArchRule packages_form_no_cycle =

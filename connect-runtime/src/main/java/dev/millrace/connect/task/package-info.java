@@ -1,4 +1,4 @@
-/** Runs the steps of source and sink tasks: poll, transform, convert, handle errors, produce or deliver, commit. */
+/** Owns the parts that all kinds of tasks share: their clock, counters, warnings and orders. The subpackages run the tasks. */
 @Deterministic
 package dev.millrace.connect.task;
 

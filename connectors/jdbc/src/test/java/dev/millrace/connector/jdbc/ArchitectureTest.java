@@ -11,12 +11,14 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DatabaseMetaData;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,18 +65,60 @@ class ArchitectureTest {
             .resideInAPackage("..jdbc.sink..");
 
     @ArchTest
+    static final ArchRule packages_of_the_sink_use_those_below_them_only = inOrder(
+            "dev.millrace.connector.jdbc.sink",
+            "",
+            "verify",
+            "write",
+            "history",
+            "offset",
+            "config",
+            "waiting",
+            "row",
+            "row.value",
+            "table");
+
+    @ArchTest
+    static final ArchRule packages_of_the_source_use_those_below_them_only = inOrder(
+            "dev.millrace.connector.jdbc.source",
+            "",
+            "mirror",
+            "table",
+            "record",
+            "config",
+            "log",
+            "query",
+            "row",
+            "scan");
+
+    /** Requires that packages use only those after them in a list, and that the list has them all. The empty name is the parent. */
+    private static ArchRule inOrder(String parent, String... names) {
+        List<String> packages = Stream.of(names)
+                .map(name -> name.isEmpty() ? parent : parent + "." + name)
+                .toList();
+        List<ArchRule> rules = new ArrayList<>(List.of(classes()
+                .that()
+                .resideInAPackage(parent + "..")
+                .should()
+                .resideInAnyPackage(packages.toArray(String[]::new))));
+        for (int i = 1; i < packages.size(); i++) {
+            rules.add(noClasses()
+                    .that()
+                    .resideInAPackage(packages.get(i))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packages.subList(0, i).toArray(String[]::new)));
+        }
+        return CompositeArchRule.of(rules);
+    }
+
+    @ArchTest
     static final ArchRule scans_have_no_connection_thread_or_clock = noClasses()
             .that()
             .resideInAPackage("..source.scan")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "java.sql",
-                    "org.jdbi..",
-                    "java.util.concurrent..",
-                    "..jdbc.database",
-                    "..source.query",
-                    "..jdbc.source")
+            .resideInAnyPackage("java.sql", "org.jdbi..", "java.util.concurrent..", "..jdbc.database")
             .orShould()
             .dependOnClassesThat()
             .belongToAnyOf(Thread.class, System.class);

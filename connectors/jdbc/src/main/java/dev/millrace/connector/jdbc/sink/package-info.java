@@ -1,2 +1,2 @@
-/** The JDBC sink's task: its settings, tables, offsets, and the transactions that write batches. */
+/** Runs the JDBC sink's task: connects, passes batches to the writer of steps, and retries after failures. */
 package dev.millrace.connector.jdbc.sink;

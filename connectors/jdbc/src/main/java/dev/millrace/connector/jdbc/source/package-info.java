@@ -1,2 +1,2 @@
-/** The JDBC source's task: its settings, tables, offsets and thread. */
+/** Runs the JDBC source's task on its thread, and describes and validates a source before it runs. */
 package dev.millrace.connector.jdbc.source;
