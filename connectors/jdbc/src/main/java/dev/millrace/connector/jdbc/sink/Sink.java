@@ -190,7 +190,9 @@ public final class Sink implements TableWriter {
                 }
                 described.renewIds();
                 parts.replacement().prepare(worker);
-                described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
+                described
+                        .emptied()
+                        .find(topics, topic -> offsets.hasOffset(topic, topicIds.get(topic)), offsets::rewind);
             }
             stored.putAll(partitions.open(assigned, topicIds, worker));
             Optional.ofNullable(parts.histories()).ifPresent(histories -> histories.prepare(ownTopics, worker));

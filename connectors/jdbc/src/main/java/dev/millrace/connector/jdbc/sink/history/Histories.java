@@ -76,7 +76,7 @@ public final class Histories {
     /** Has the new topics of known tables delivered in one step when they are complete, even if they have no positions or no records. */
     public void prepare(Set<String> topics, TableSinkContext worker) {
         worker.replace(topics.stream()
-                .filter(topic -> !partitions.hasMarkOf(topic)
+                .filter(topic -> !partitions.hasOffsetOf(topic)
                         && !tables.described().tablesOf(topic, true).isEmpty())
                 .collect(Collectors.toSet()));
     }
@@ -114,7 +114,7 @@ public final class Histories {
                         table.name(),
                         owner);
             }
-            if (!partitions.hasMarkOf(topic)) {
+            if (!partitions.hasOffsetOf(topic)) {
                 renew(table);
             }
         }

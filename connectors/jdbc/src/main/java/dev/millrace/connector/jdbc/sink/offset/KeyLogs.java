@@ -32,7 +32,7 @@ import org.jdbi.v3.core.statement.Query;
  * rows from those of other writers.
  *
  * <p>A log is a run of rows in the table of offsets, whose partition counts down from -2. The first row has the log's {@link Origin}, and the
- * others have changes of a {@link KeySet}. Their offset is the number of changes so far. The lock on a partition's mark guards its logs.
+ * others have changes of a {@link KeySet}. Their offset is the number of changes so far. The lock on a partition's stored offset guards its logs.
  */
 public final class KeyLogs {
 
@@ -99,7 +99,7 @@ public final class KeyLogs {
     }
 
     /**
-     * Adds changes, in the transaction that has moved their partitions' marks. As a rule, that takes one round trip. It uses plain JDBC,
+     * Adds changes, in the transaction that has moved their partitions' stored offsets. As a rule, that takes one round trip. It uses plain JDBC,
      * since Jdbi would take longer than the rows of a small transaction.
      */
     void append(Handle handle, Map<Origin, long[]> changes) throws SQLException {
@@ -281,7 +281,7 @@ public final class KeyLogs {
         }
     }
 
-    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their marks that changes nothing. */
+    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their stored offsets that changes nothing. */
     public void lock(Handle handle) {
         handle.execute(dialect.update(table, columns.subList(0, 1), columns.subList(0, 1)), connector, connector);
     }

@@ -43,28 +43,29 @@ public final class Partitions {
 
     /** The change of the offsets by one transaction, which may run beside the task's thread. */
     public final class Move {
-        private final List<SinkRecord> beforeMark = new ArrayList<>();
-        private final List<SinkRecord> afterMark = new ArrayList<>();
+        private final List<SinkRecord> beforeStored = new ArrayList<>();
+        private final List<SinkRecord> afterStored = new ArrayList<>();
         private final List<SinkRecord> ending = new ArrayList<>();
         private final List<SinkRecord> beginning = new ArrayList<>();
-        private final Map<TopicPartition, @Nullable Mark> from = new HashMap<>();
-        private final Map<TopicPartition, Mark> marks;
+        private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
+        private final Map<TopicPartition, StoredOffset> moved;
 
-        /** @param covered all records that the marks pass, if {@code done} has only the last ones; else null */
+        /** @param covered all records that the stored offsets pass, if {@code done} has only the last ones; else null */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
-            progress.split(done, ending, afterMark);
-            progress.split(later, beforeMark, beginning);
-            beforeMark.addAll(ending);
-            afterMark.addAll(beginning);
-            marks = Progress.after(afterMark);
-            marks.keySet().forEach(partition -> from.put(partition, progress.mark(partition)));
-            Map<TopicPartition, RecordDigest> digests = keylessDigests(covered == null ? List.of(afterMark) : covered);
-            marks.replaceAll(
+            progress.split(done, ending, afterStored);
+            progress.split(later, beforeStored, beginning);
+            beforeStored.addAll(ending);
+            afterStored.addAll(beginning);
+            moved = Progress.after(afterStored);
+            moved.keySet().forEach(partition -> from.put(partition, progress.stored(partition)));
+            Map<TopicPartition, RecordDigest> digests =
+                    keylessDigests(covered == null ? List.of(afterStored) : covered);
+            moved.replaceAll(
                     (partition, to) -> completed(partition, to, digests.getOrDefault(partition, RecordDigest.EMPTY)));
         }
 
-        private Mark completed(TopicPartition partition, Mark to, RecordDigest added) {
-            Mark known = from.get(partition);
+        private StoredOffset completed(TopicPartition partition, StoredOffset to, RecordDigest added) {
+            StoredOffset known = from.get(partition);
             String topicId = progress.topicId(partition);
             RecordDigest before = known == null ? RecordDigest.EMPTY : known.keyless();
             return to.with(
@@ -94,7 +95,7 @@ public final class Partitions {
 
         private void store(Handle handle) throws SQLException {
             if (offsets != null) {
-                offsets.move(handle, from::get, marks);
+                offsets.move(handle, from::get, moved);
                 offsets.beginWait(handle, beginning);
                 endWait(handle, ending);
             }
@@ -117,12 +118,12 @@ public final class Partitions {
 
         /** Notes the move as part of a transaction that stays open. */
         public void applied() {
-            from.forEach((partition, mark) -> marksBeforeStep.putIfAbsent(partition, Optional.ofNullable(mark)));
+            from.forEach((partition, offset) -> offsetsBeforeStep.putIfAbsent(partition, Optional.ofNullable(offset)));
             committed();
         }
 
         public void committed() {
-            progress.moved(marks, beforeMark);
+            progress.moved(moved, beforeStored);
             if (keyLogs != null) {
                 keyLogs.onCommit();
             }
@@ -139,12 +140,12 @@ public final class Partitions {
     private final RowRules rules;
     private final boolean digestsRecords;
 
-    private final Map<TopicPartition, Optional<Mark>> marksBeforeStep = new HashMap<>();
+    private final Map<TopicPartition, Optional<StoredOffset>> offsetsBeforeStep = new HashMap<>();
 
     /** The topics that were created again with fewer partitions. */
     private final Set<String> shrunk = new HashSet<>();
 
-    /** The marks of the connector's other tasks, as last read. */
+    /** The stored offsets of the connector's other tasks, as last read. */
     private Map<TopicPartition, Stored> others = Map.of();
 
     /** @param offsets null when the worker stores them */
@@ -191,12 +192,12 @@ public final class Partitions {
 
     /** A partition that has lost just its last record would deliver nothing that shows the loss. Its first record does. */
     private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
-        Set<TopicPartition> marked = seeks.keySet().stream()
-                .filter(partition -> progress.mark(partition) != null)
+        Set<TopicPartition> withOffset = seeks.keySet().stream()
+                .filter(partition -> progress.stored(partition) != null)
                 .collect(Collectors.toSet());
-        worker.endsOf(marked).forEach((partition, end) -> {
-            Mark mark = Objects.requireNonNull(progress.mark(partition));
-            if (end == mark.readFrom() && end < mark.next()) {
+        worker.endsOf(withOffset).forEach((partition, end) -> {
+            StoredOffset offset = Objects.requireNonNull(progress.stored(partition));
+            if (end == offset.readFrom() && end < offset.next()) {
                 seeks.put(partition, 0L);
             }
         });
@@ -204,18 +205,18 @@ public final class Partitions {
 
     /**
      * Returns the state of a partition. A new topic may spread its records over other partitions than the old one did, and a comparison
-     * within one partition would then miss rows that the table has. Such a partition gets a stale mark without a digest.
+     * within one partition would then miss rows that the table has. Such a partition gets a stale offset without a digest.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);
-        if (own.mark() != null
-                && !(shrunk.contains(partition.topic()) && own.mark().isOfOtherTopicThan(topicId))) {
+        if (own.offset() != null
+                && !(shrunk.contains(partition.topic()) && own.offset().isOfOtherTopicThan(topicId))) {
             return own;
         }
         return withOldRows(partition.topic(), all, topicId)
-                .map(other -> Objects.requireNonNull(other.getValue().mark()))
+                .map(other -> Objects.requireNonNull(other.getValue().offset()))
                 .findAny()
-                .map(mark -> new Stored(mark.with(mark.topicId(), null), Set.of(), null))
+                .map(offset -> new Stored(offset.with(offset.topicId(), null), Set.of(), null))
                 .orElse(own);
     }
 
@@ -223,12 +224,12 @@ public final class Partitions {
     private static Stream<Map.Entry<TopicPartition, Stored>> withOldRows(
             String topic, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         return all.entrySet().stream().filter(each -> {
-            Mark mark = each.getValue().mark();
+            StoredOffset offset = each.getValue().offset();
             return each.getKey().topic().equals(topic)
-                    && mark != null
-                    && mark.isOfOtherTopicThan(topicId)
-                    && mark.keyless() != null
-                    && mark.keyless().count() > 0;
+                    && offset != null
+                    && offset.isOfOtherTopicThan(topicId)
+                    && offset.keyless() != null
+                    && offset.keyless().count() > 0;
         });
     }
 
@@ -245,11 +246,11 @@ public final class Partitions {
     }
 
     /** Returns whether one of this task's partitions of a topic has written records. */
-    public boolean hasMarkOf(String topic) {
+    public boolean hasOffsetOf(String topic) {
         return progress.partitions().stream()
                 .filter(partition -> partition.topic().equals(topic))
-                .map(progress::mark)
-                .anyMatch(mark -> mark != null && mark.next() > 0);
+                .map(progress::stored)
+                .anyMatch(offset -> offset != null && offset.next() > 0);
     }
 
     public void close(TopicPartition partition) {
@@ -281,7 +282,7 @@ public final class Partitions {
         return waiting.isEmpty() && progress.continueWith(deciding, offsets != null);
     }
 
-    /** Returns whether none of these records' partitions has waiting rows or a stale mark, or is to be read again. */
+    /** Returns whether none of these records' partitions has waiting rows or a stale offset, or is to be read again. */
     public boolean areRegular(List<SinkRecord> records) {
         Set<TopicPartition> irregular = new HashSet<>(progress.partitions());
         irregular.removeIf(partition ->
@@ -292,23 +293,23 @@ public final class Partitions {
     /** Keeps or undoes the moves that were {@linkplain Move#applied applied}. */
     public void endStep(boolean isCommitted) {
         if (!isCommitted) {
-            marksBeforeStep.forEach((partition, mark) -> progress.setMark(partition, mark.orElse(null)));
+            offsetsBeforeStep.forEach((partition, offset) -> progress.setStored(partition, offset.orElse(null)));
             Optional.ofNullable(keyLogs).ifPresent(KeyLogs::invalidate);
         }
-        marksBeforeStep.clear();
+        offsetsBeforeStep.clear();
     }
 
     public Map<TopicPartition, Long> takeSeeks() {
         return progress.takeSeeks(waiting.full());
     }
 
-    /** Prepares to move the marks past records that are done, and past some that wait from here on. */
+    /** Prepares to move the stored offsets past records that are done, and past some that wait from here on. */
     public Move move(List<SinkRecord> done, List<SinkRecord> later) {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
     }
 
     /**
-     * Prepares to move the marks past batches, none of whose records was left waiting before.
+     * Prepares to move the stored offsets past batches, none of whose records was left waiting before.
      *
      * @param ends the last record of each partition, and perhaps others
      */
@@ -340,7 +341,7 @@ public final class Partitions {
         }
         for (TopicPartition partition : progress.partitions()) {
             Stored stored = storedOf(partition, all, progress.topicId(partition));
-            if (progress.hasGoneBack(partition, stored) && !progress.hasMarkOfOtherTopic(partition)) {
+            if (progress.hasGoneBack(partition, stored) && !progress.hasOffsetOfOtherTopic(partition)) {
                 Code.INCOMPLETE_TARGET.warn(
                         "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
                                 + " where the database stands; synchronous replication prevents that.",

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * silently. Its id shows that. Not all workers know ids, and a topic can lose its last records in a crash, so reading also starts
  * one record earlier, and that record must be the last written one.
  *
- * <p>A mark of another table would skip records that this table lacks. So reading starts at the worker's offset, which must
- * have reached the mark.
+ * <p>A stored offset of another table would skip records that this table lacks. So reading starts at the worker's offset, which must
+ * have reached the stored offset.
  */
 public final class Progress {
 
@@ -34,18 +34,18 @@ public final class Progress {
         REWINDING,
         /** Records are dropped for lack of memory. Unlike a pause, this shows whether the topic's source is still at work. */
         SKIMMING,
-        /** Records are dropped because the mark is a {@link StaleMark}. */
+        /** Records are dropped because the stored offset is a {@link StaleOffset}. */
         STALE
     }
 
     private static final class Position {
         @Nullable
-        Mark mark;
+        StoredOffset stored;
 
-        /** Offsets before the mark whose records were left waiting, and have not been delivered since. */
+        /** Offsets before the stored offset whose records were left waiting, and have not been delivered since. */
         SortedSet<Long> unread = new TreeSet<>();
 
-        /** The table of the mark if it is another one, until a record is accepted. */
+        /** The table of the stored offset if it is another one, until a record is accepted. */
         @Nullable
         String otherTable;
 
@@ -54,11 +54,11 @@ public final class Progress {
 
         /** Set in the state {@code STALE}. */
         @Nullable
-        StaleMark stale;
+        StaleOffset stale;
 
         Reading reading = Reading.NORMAL;
 
-        /** Where the partition began without a mark. */
+        /** Where the partition began without a stored offset. */
         long start = NONE;
 
         /** The first dropped offset, until it is delivered again. */
@@ -75,35 +75,35 @@ public final class Progress {
         boolean begun;
         boolean verified;
 
-        boolean continuesAt(long offset, boolean needsMark) {
+        boolean continuesAt(long offset, boolean needsStored) {
             return reading == Reading.NORMAL
                     && resumeAt == NONE
                     && verified
                     && unread.isEmpty()
                     && offset >= accepted
-                    && (mark == null ? !needsMark : offset >= mark.next());
+                    && (stored == null ? !needsStored : offset >= stored.next());
         }
 
         boolean isWritten(long offset) {
-            return mark != null && offset < mark.next() && !unread.contains(offset);
+            return stored != null && offset < stored.next() && !unread.contains(offset);
         }
 
-        boolean hasMarkOfOtherTopic() {
-            return mark != null && mark.isOfOtherTopicThan(topicId);
+        boolean hasOffsetOfOtherTopic() {
+            return stored != null && stored.isOfOtherTopicThan(topicId);
         }
 
         long readFrom() {
-            if (mark == null || hasMarkOfOtherTopic()) {
+            if (stored == null || hasOffsetOfOtherTopic()) {
                 return Math.max(0, start);
             }
-            return unread.isEmpty() ? mark.readFrom() : unread.first();
+            return unread.isEmpty() ? stored.readFrom() : unread.first();
         }
     }
 
     private final boolean startsAtBeginning;
     private final Map<TopicPartition, Position> positions = new HashMap<>();
 
-    /** @param startsAtBeginning whether a partition without a mark is read from its beginning, not from the worker's offset */
+    /** @param startsAtBeginning whether a partition without a stored offset is read from its beginning, not from the worker's offset */
     Progress(boolean startsAtBeginning) {
         this.startsAtBeginning = startsAtBeginning;
     }
@@ -123,14 +123,14 @@ public final class Progress {
         Position position = new Position();
         position.topicId = topicId;
         positions.put(partition, position);
-        position.mark = stored.mark();
+        position.stored = stored.offset();
         position.unread = new TreeSet<>(stored.waiting());
-        if (position.mark == null && !startsAtBeginning) {
+        if (position.stored == null && !startsAtBeginning) {
             return null;
         }
         position.start = 0;
         position.otherTable = stored.otherTable();
-        return position.otherTable == null || position.hasMarkOfOtherTopic() ? position.readFrom() : null;
+        return position.otherTable == null || position.hasOffsetOfOtherTopic() ? position.readFrom() : null;
     }
 
     void close(TopicPartition partition) {
@@ -142,8 +142,8 @@ public final class Progress {
     }
 
     @Nullable
-    Mark mark(TopicPartition partition) {
-        return position(partition).mark;
+    StoredOffset stored(TopicPartition partition) {
+        return position(partition).stored;
     }
 
     @Nullable
@@ -151,33 +151,33 @@ public final class Progress {
         return position(partition).topicId;
     }
 
-    boolean hasMarkOfOtherTopic(TopicPartition partition) {
-        return position(partition).hasMarkOfOtherTopic();
+    boolean hasOffsetOfOtherTopic(TopicPartition partition) {
+        return position(partition).hasOffsetOfOtherTopic();
     }
 
-    /** Separates the records that their marks have passed, which were left waiting, from the others. */
-    void split(List<SinkRecord> records, List<SinkRecord> beforeMark, List<SinkRecord> others) {
+    /** Separates the records that their stored offsets have passed, which were left waiting, from the others. */
+    void split(List<SinkRecord> records, List<SinkRecord> beforeStored, List<SinkRecord> others) {
         TopicPartition partition = null;
-        Mark mark = null;
+        StoredOffset stored = null;
         for (SinkRecord record : records) {
             if (partition == null || !isIn(partition, record)) {
                 partition = partition(record);
-                mark = mark(partition);
+                stored = stored(partition);
             }
-            (mark != null && record.originalKafkaOffset() < mark.next() ? beforeMark : others).add(record);
+            (stored != null && record.originalKafkaOffset() < stored.next() ? beforeStored : others).add(record);
         }
     }
 
     /** Notes a committed transaction. */
-    void moved(Map<TopicPartition, Mark> to, List<SinkRecord> beforeMark) {
-        to.forEach((partition, mark) -> position(partition).mark = mark);
-        beforeMark.forEach(record -> position(partition(record)).unread.remove(record.originalKafkaOffset()));
+    void moved(Map<TopicPartition, StoredOffset> to, List<SinkRecord> beforeStored) {
+        to.forEach((partition, stored) -> position(partition).stored = stored);
+        beforeStored.forEach(record -> position(partition(record)).unread.remove(record.originalKafkaOffset()));
     }
 
     /** Returns whether the database has lost commits of a partition. */
     boolean hasGoneBack(TopicPartition partition, SinkOffsets.Stored stored) {
-        Mark known = mark(partition);
-        return known != null && (stored.mark() == null || stored.mark().next() < known.next());
+        StoredOffset known = stored(partition);
+        return known != null && (stored.offset() == null || stored.offset().next() < known.next());
     }
 
     /**
@@ -190,7 +190,7 @@ public final class Progress {
         Set<Long> unwritten = new TreeSet<>(position.unread);
         unwritten.addAll(waiting);
         boolean rewinds = hasGoneBack(partition, stored) || !unwritten.equals(stored.waiting());
-        position.mark = stored.mark();
+        position.stored = stored.offset();
         if (rewinds) {
             position.unread = new TreeSet<>(stored.waiting());
             position.reading = Reading.REWINDING;
@@ -224,12 +224,12 @@ public final class Progress {
                 position.skipTo = position.seen > offset ? position.seen : NONE;
             }
             position.seen = Math.max(position.seen, offset + 1);
-            StaleMark.Cause cause = position.reading == Reading.NORMAL ? staleness(record, position) : null;
+            StaleOffset.Cause cause = position.reading == Reading.NORMAL ? staleness(record, position) : null;
             if (cause != null) {
                 position.reading = Reading.STALE;
-                position.stale = new StaleMark(
+                position.stale = new StaleOffset(
                         cause,
-                        Objects.requireNonNull(position.mark),
+                        Objects.requireNonNull(position.stored),
                         record,
                         position.otherTable,
                         !position.unread.isEmpty());
@@ -251,10 +251,10 @@ public final class Progress {
     /**
      * Accepts records that need none of the care of {@link #fresh}: their partitions are simply read on.
      *
-     * @param needsMarks whether the database stores offsets
+     * @param needsStored whether the database stores offsets
      * @return false if the records must pass through {@link #fresh}
      */
-    boolean continueWith(List<SinkRecord> records, boolean needsMarks) {
+    boolean continueWith(List<SinkRecord> records, boolean needsStored) {
         TopicPartition partition = null;
         Position position = null;
         for (SinkRecord record : records) {
@@ -262,7 +262,7 @@ public final class Progress {
                 partition = partition(record);
                 position = position(partition);
             }
-            if (!position.continuesAt(record.originalKafkaOffset(), needsMarks)) {
+            if (!position.continuesAt(record.originalKafkaOffset(), needsStored)) {
                 return false;
             }
             position.accepted = record.originalKafkaOffset() + 1;
@@ -271,33 +271,33 @@ public final class Progress {
     }
 
     /**
-     * Returns why the record shows that the mark is stale, or null. A record after the mark proves nothing, since compaction may
+     * Returns why the record shows that the stored offset is stale, or null. A record after the stored offset proves nothing, since compaction may
      * have removed the one before.
      */
-    private static StaleMark.@Nullable Cause staleness(SinkRecord record, Position position) {
-        Mark mark = position.mark;
+    private static StaleOffset.@Nullable Cause staleness(SinkRecord record, Position position) {
+        StoredOffset stored = position.stored;
         long offset = record.originalKafkaOffset();
         if (position.verified) {
             return null;
         }
-        if (position.hasMarkOfOtherTopic()) {
-            return StaleMark.Cause.OTHER_TOPIC;
+        if (position.hasOffsetOfOtherTopic()) {
+            return StaleOffset.Cause.OTHER_TOPIC;
         }
         if (position.otherTable != null && position.isWritten(offset)) {
-            return StaleMark.Cause.OTHER_TABLE;
+            return StaleOffset.Cause.OTHER_TABLE;
         }
         boolean isFirst = !position.begun;
         position.begun = true;
-        position.verified = mark == null || offset >= mark.next() - 1;
-        if (mark == null) {
+        position.verified = stored == null || offset >= stored.next() - 1;
+        if (stored == null) {
             return null;
         }
-        boolean hasSameId = mark.topicId() != null && position.topicId != null;
+        boolean hasSameId = stored.topicId() != null && position.topicId != null;
         if (isFirst && offset < position.readFrom()) {
-            return hasSameId ? StaleMark.Cause.LOST_RECORDS : StaleMark.Cause.SHORTER_TOPIC;
+            return hasSameId ? StaleOffset.Cause.LOST_RECORDS : StaleOffset.Cause.SHORTER_TOPIC;
         }
-        if (offset == mark.next() - 1 && !Objects.equals(record.timestamp(), mark.timestamp())) {
-            return hasSameId ? StaleMark.Cause.LOST_RECORDS : StaleMark.Cause.OTHER_TOPIC;
+        if (offset == stored.next() - 1 && !Objects.equals(record.timestamp(), stored.timestamp())) {
+            return hasSameId ? StaleOffset.Cause.LOST_RECORDS : StaleOffset.Cause.OTHER_TOPIC;
         }
         return null;
     }
@@ -308,11 +308,11 @@ public final class Progress {
                 && position(partition).unread.isEmpty();
     }
 
-    void setMark(TopicPartition partition, @Nullable Mark mark) {
-        position(partition).mark = mark;
+    void setStored(TopicPartition partition, @Nullable StoredOffset stored) {
+        position(partition).stored = stored;
     }
 
-    List<StaleMark> staleMarks() {
+    List<StaleOffset> staleOffsets() {
         return positions.values().stream()
                 .filter(position -> position.reading == Reading.STALE)
                 .map(position -> Objects.requireNonNull(position.stale))
@@ -351,20 +351,20 @@ public final class Progress {
         return position == null || position.resumeAt == NONE ? Long.MAX_VALUE : position.resumeAt;
     }
 
-    /** Returns the marks after these records. */
-    static Map<TopicPartition, Mark> after(List<SinkRecord> records) {
-        Map<TopicPartition, Mark> after = new LinkedHashMap<>();
+    /** Returns the stored offsets after these records. */
+    static Map<TopicPartition, StoredOffset> after(List<SinkRecord> records) {
+        Map<TopicPartition, StoredOffset> after = new LinkedHashMap<>();
         TopicPartition partition = null;
-        Mark mark = null;
+        StoredOffset stored = null;
         for (int i = records.size() - 1; i >= 0; i--) {
             SinkRecord record = records.get(i);
             if (partition == null
-                    || mark == null
+                    || stored == null
                     || !isIn(partition, record)
-                    || record.originalKafkaOffset() >= mark.next()) {
+                    || record.originalKafkaOffset() >= stored.next()) {
                 partition = partition(record);
-                mark = after.merge(
-                        partition, Mark.after(record), (one, other) -> other.next() > one.next() ? other : one);
+                stored = after.merge(
+                        partition, StoredOffset.after(record), (one, other) -> other.next() > one.next() ? other : one);
             }
         }
         return after;

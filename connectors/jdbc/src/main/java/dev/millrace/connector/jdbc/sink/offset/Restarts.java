@@ -21,7 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides about the partitions with a {@link StaleMark}. One is written from its beginning if no row can double: its records
+ * Decides about the partitions with a {@link StaleOffset}. One is written from its beginning if no row can double: its records
  * have keys, or its table is empty. Otherwise its first records must be those that the table has already, by their digest, and
  * writing continues after them. No row is deleted.
  */
@@ -29,12 +29,12 @@ final class Restarts {
 
     /** Compares the first records of a new topic with those of the old one. */
     private final class Comparison {
-        final StaleMark stale;
+        final StaleOffset stale;
         final RecordDigest expected;
         RecordDigest read = RecordDigest.EMPTY;
-        Mark position = Mark.at(0);
+        StoredOffset position = StoredOffset.at(0);
 
-        Comparison(StaleMark stale, RecordDigest expected) {
+        Comparison(StaleOffset stale, RecordDigest expected) {
             this.stale = stale;
             this.expected = expected;
         }
@@ -42,7 +42,7 @@ final class Restarts {
         void add(SinkRecord record) {
             if (!isComplete() && record.originalKafkaOffset() >= position.next() && !TableDescription.isAllOf(record)) {
                 read = read.plus(RecordDigest.of(record.value()));
-                position = Mark.after(record);
+                position = StoredOffset.after(record);
                 if (config.rowRules().isIdempotent(record) || (isComplete() && !read.equals(expected))) {
                     throw refusal(stale);
                 }
@@ -102,25 +102,26 @@ final class Restarts {
     }
 
     /**
-     * Replaces stale marks, and returns the offsets to read their partitions from.
+     * Replaces stale offsets, and returns the offsets to read their partitions from.
      *
-     * @param reload compares the task's marks with the database
+     * @param reload compares the task's stored offsets with the database
      * @throws ConnectException when rows would double
      */
     Map<TopicPartition, Long> endBatch(Runnable reload) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
-        List<StaleMark> harmless = new ArrayList<>();
-        List<StaleMark> doubling = new ArrayList<>();
-        for (StaleMark stale : progress.staleMarks()) {
+        List<StaleOffset> harmless = new ArrayList<>();
+        List<StaleOffset> doubling = new ArrayList<>();
+        for (StaleOffset stale : progress.staleOffsets()) {
             if (!comparisons.containsKey(stale.partition())) {
                 (canBeginAgain(stale) ? harmless : doubling).add(stale);
             }
         }
         beginAgain(harmless, seeks);
         if (!doubling.isEmpty()) {
-            // Another task may have found the table empty, removed the marks of the topic, and written to it since.
+            // Another task may have found the table empty, removed the stored offsets of the topic, and written to it
+            // since.
             reload.run();
-            doubling.retainAll(progress.staleMarks());
+            doubling.retainAll(progress.staleOffsets());
             doubling.forEach(stale -> beginComparison(stale, seeks));
         }
         for (Comparison comparison : List.copyOf(comparisons.values())) {
@@ -131,8 +132,8 @@ final class Restarts {
         return seeks;
     }
 
-    private boolean canBeginAgain(StaleMark stale) {
-        RecordDigest keyless = stale.mark().keyless();
+    private boolean canBeginAgain(StaleOffset stale) {
+        RecordDigest keyless = stale.offset().keyless();
         if (keyless == null ? config.rowRules().isIdempotent(stale.evidence()) : keyless.count() == 0) {
             warnOfOverwriting(stale);
             return true;
@@ -140,13 +141,13 @@ final class Restarts {
         return stale.mayBeOfOtherTopic() && hasEmptyTable.test(stale.evidence());
     }
 
-    private void warnOfOverwriting(StaleMark stale) {
-        if (stale.cause() == StaleMark.Cause.LOST_RECORDS) {
+    private void warnOfOverwriting(StaleOffset stale) {
+        if (stale.cause() == StaleOffset.Cause.LOST_RECORDS) {
             Code.NEEDS_REPAIR.warn(
                     "The target has records that its topics have lost, as on a restored server, so it may keep rows that the source has deleted;"
                             + " run {} --repair",
                     Term.VERIFY);
-        } else if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
+        } else if (stale.cause() != StaleOffset.Cause.OTHER_TABLE && !warnedOfOverwriting) {
             warnedOfOverwriting = true;
             Code.UNVERIFIED.warn(
                     "The target has rows from an earlier run, server or topic. {} and any other new topic are written from"
@@ -156,13 +157,13 @@ final class Restarts {
         }
     }
 
-    private void beginAgain(List<StaleMark> marks, Map<TopicPartition, Long> seeks) {
-        if (marks.isEmpty()) {
+    private void beginAgain(List<StaleOffset> harmless, Map<TopicPartition, Long> seeks) {
+        if (harmless.isEmpty()) {
             return;
         }
         Map<TopicPartition, @Nullable Long> removed = new HashMap<>();
         Map<String, @Nullable String> topicIds = new HashMap<>();
-        for (StaleMark stale : marks) {
+        for (StaleOffset stale : harmless) {
             removed.put(stale.partition(), null);
             if (!config.rowRules().isIdempotent(stale.evidence())) {
                 topicIds.put(stale.partition().topic(), progress.topicId(stale.partition()));
@@ -171,7 +172,7 @@ final class Restarts {
         if (!topicIds.isEmpty()) {
             // The other partitions of these topics would take the new rows for old ones.
             offsets.read().forEach((partition, stored) -> {
-                if (Objects.requireNonNull(stored.mark()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
+                if (Objects.requireNonNull(stored.offset()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
                     removed.put(partition, null);
                 }
             });
@@ -180,14 +181,14 @@ final class Restarts {
             keyLogs.retire(log -> removed.containsKey(log.topicPartition()));
         }
         offsets.alter(removed);
-        for (StaleMark stale : marks) {
+        for (StaleOffset stale : harmless) {
             progress.open(stale.partition(), Stored.NOTHING, progress.topicId(stale.partition()));
             seeks.put(stale.partition(), 0L);
         }
     }
 
-    private void beginComparison(StaleMark stale, Map<TopicPartition, Long> seeks) {
-        RecordDigest keyless = stale.mark().keyless();
+    private void beginComparison(StaleOffset stale, Map<TopicPartition, Long> seeks) {
+        RecordDigest keyless = stale.offset().keyless();
         if (keyless == null || !stale.mayBeOfOtherTopic() || stale.otherTable() != null || stale.hasWaitingRows()) {
             throw refusal(stale);
         }
@@ -205,19 +206,19 @@ final class Restarts {
     private void continueAfter(Comparison comparison, Map<TopicPartition, Long> seeks) {
         TopicPartition partition = comparison.stale.partition();
         String topicId = progress.topicId(partition);
-        Mark mark = comparison.position.with(topicId, comparison.read);
-        offsets.replace(partition, comparison.stale.mark(), mark);
+        StoredOffset offset = comparison.position.with(topicId, comparison.read);
+        offsets.replace(partition, comparison.stale.offset(), offset);
         comparisons.remove(partition);
-        progress.open(partition, new Stored(mark, Set.of(), null), topicId);
-        seeks.put(partition, mark.readFrom());
+        progress.open(partition, new Stored(offset, Set.of(), null), topicId);
+        seeks.put(partition, offset.readFrom());
     }
 
-    private ConnectException refusal(StaleMark stale) {
+    private ConnectException refusal(StaleOffset stale) {
         return new ProblemException(Problem.of(Code.STALE_OFFSETS, stale.explain(config.connector(), table(stale)))
                 .about(Term.table(stale.partition().topic())));
     }
 
-    private String table(StaleMark stale) {
+    private String table(StaleOffset stale) {
         return config.rowRules().tables().of(stale.evidence()).toString();
     }
 }

@@ -38,10 +38,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the {@link Mark} of each partition in a table beside the rows. A mark moves in the transaction that writes the
+ * Stores the {@link StoredOffset} of each partition in a table beside the rows. A stored offset moves in the transaction that writes the
  * rows, and only from its last known value: a replaced task that has not noticed it can write no more.
  *
- * <p>A record that the mark has passed, and that waits for a foreign key, has a row of its own with the topic {@code
+ * <p>A record that the stored offset has passed, and that waits for a foreign key, has a row of its own with the topic {@code
  * TOPIC/OFFSET}. The transaction that writes the record deletes that row, so it too is written once.
  */
 public final class SinkOffsets {
@@ -56,12 +56,12 @@ public final class SinkOffsets {
     /**
      * The state of a partition in the database.
      *
-     * @param mark null when nothing of it has been written
-     * @param waiting the offsets before the mark whose records are not written
-     * @param otherTable the table that has the records before the mark, if the settings name another
+     * @param stored offset null when nothing of it has been written
+     * @param waiting the offsets before the stored offset whose records are not written
+     * @param otherTable the table that has the records before the stored offset, if the settings name another
      */
     record Stored(
-            @Nullable Mark mark,
+            @Nullable StoredOffset offset,
             Set<Long> waiting,
             @Nullable String otherTable) {
 
@@ -82,7 +82,7 @@ public final class SinkOffsets {
             new Column("NEXT_OFFSET", Schema.INT64_SCHEMA, false),
             new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false));
 
-    /** A table of offsets may lack the last of these columns. Its marks then hold for any table, or for any topic of their name. */
+    /** A table of offsets may lack the last of these columns. Its stored offsets then hold for any table, or for any topic of their name. */
     private static final List<Column> OPTIONAL = Stream.of("TARGET_TABLE", "TOPIC_ID", "KEYLESS_DIGEST")
             .map(name -> new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false))
             .toList();
@@ -100,7 +100,7 @@ public final class SinkOffsets {
 
     private List<String> columns = COLUMNS.stream().map(Column::name).toList();
 
-    private final KeptStatement markUpdate = new KeptStatement(this::updateOfMark);
+    private final KeptStatement offsetUpdate = new KeptStatement(this::updateOfOffset);
 
     public SinkOffsets(Database database, JdbcSinkConfig config) {
         this.database = database;
@@ -135,7 +135,7 @@ public final class SinkOffsets {
         if (found != null) {
             table = found.name();
             columns = names(found);
-            markUpdate.invalidate();
+            offsetUpdate.invalidate();
         }
         return found != null;
     }
@@ -243,13 +243,13 @@ public final class SinkOffsets {
     }
 
     /** Returns the values of the columns after the key. */
-    private List<@Nullable Object> values(TopicPartition partition, Mark mark) {
-        RecordDigest keyless = mark.keyless();
+    private List<@Nullable Object> values(TopicPartition partition, StoredOffset offset) {
+        RecordDigest keyless = offset.keyless();
         List<@Nullable Object> all = Arrays.<@Nullable Object>asList(
-                mark.next(),
-                mark.timestamp(),
+                offset.next(),
+                offset.timestamp(),
                 target(partition.topic()),
-                mark.topicId(),
+                offset.topicId(),
                 keyless == null ? null : keyless.text());
         return new ArrayList<>(all.subList(0, columns.size() - key().size()));
     }
@@ -277,9 +277,10 @@ public final class SinkOffsets {
                 return stored;
             }
             Long timestamp = row.getObject(4) == null ? null : row.getLong(4);
-            var mark = new Mark(row.getLong(3), timestamp, optional(row, 1), RecordDigest.parse(optional(row, 2)));
+            var offset =
+                    new StoredOffset(row.getLong(3), timestamp, optional(row, 1), RecordDigest.parse(optional(row, 2)));
             String written = optional(row, 0);
-            stored.put(partition, new Stored(mark, offsets, target(name).equals(written) ? null : written));
+            stored.put(partition, new Stored(offset, offsets, target(name).equals(written) ? null : written));
             return stored;
         });
     }
@@ -289,11 +290,11 @@ public final class SinkOffsets {
         Map<TopicPartition, Stored> all = read();
         Map<TopicPartition, Long> offsets = new HashMap<>();
         all.forEach((partition, stored) ->
-                offsets.put(partition, Objects.requireNonNull(stored.mark()).next()));
+                offsets.put(partition, Objects.requireNonNull(stored.offset()).next()));
         return all.values().stream().allMatch(stored -> stored.waiting().isEmpty()) ? offsets : Map.of();
     }
 
-    /** Notes waiting records in the transaction that moves the marks past them. */
+    /** Notes waiting records in the transaction that moves the stored offsets past them. */
     void beginWait(Handle handle, List<SinkRecord> records) throws SQLException {
         if (records.isEmpty()) {
             return;
@@ -354,24 +355,25 @@ public final class SinkOffsets {
     }
 
     /**
-     * Moves marks in the transaction of the rows, in one round trip where the driver counts that. Jdbi would take as long as the rows of a
+     * Moves stored offsets in the transaction of the rows, in one round trip where the driver counts that. Jdbi would take as long as the rows of a
      * small transaction.
      *
-     * @param from the last known marks; null for none
+     * @param from the last known stored offsets; null for none
      * @throws MovedException when the table has another one
      */
-    void move(Handle handle, Function<TopicPartition, @Nullable Mark> from, Map<TopicPartition, Mark> to)
+    void move(
+            Handle handle, Function<TopicPartition, @Nullable StoredOffset> from, Map<TopicPartition, StoredOffset> to)
             throws SQLException {
         List<TopicPartition> batched = new ArrayList<>();
-        markUpdate.use(handle.getConnection(), update -> {
-            for (Map.Entry<TopicPartition, Mark> mark : to.entrySet()) {
-                TopicPartition partition = mark.getKey();
-                Mark known = from.apply(partition);
+        offsetUpdate.use(handle.getConnection(), update -> {
+            for (Map.Entry<TopicPartition, StoredOffset> offset : to.entrySet()) {
+                TopicPartition partition = offset.getKey();
+                StoredOffset known = from.apply(partition);
                 if (known == null) {
-                    insert(handle, partition, mark.getValue());
+                    insert(handle, partition, offset.getValue());
                     continue;
                 }
-                List<@Nullable Object> values = values(partition, mark.getValue());
+                List<@Nullable Object> values = values(partition, offset.getValue());
                 values.addAll(List.of(connector, partition.topic(), partition.partition(), known.next()));
                 for (int i = 0; i < values.size(); i++) {
                     update.setObject(i + 1, values.get(i));
@@ -392,12 +394,12 @@ public final class SinkOffsets {
         });
     }
 
-    private String updateOfMark() {
+    private String updateOfOffset() {
         return dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
     }
 
-    /** Moves a mark without any rows, unless another task has moved it. The next write then notices that. */
-    void replace(TopicPartition partition, Mark from, Mark to) {
+    /** Moves a stored offset without any rows, unless another task has moved it. The next write then notices that. */
+    void replace(TopicPartition partition, StoredOffset from, StoredOffset to) {
         try {
             database.transaction(handle -> move(handle, any -> from, Map.of(partition, to)));
         } catch (MovedException e) {
@@ -405,7 +407,7 @@ public final class SinkOffsets {
         }
     }
 
-    /** Rolls back the transactions of lost workers, which lock their marks. Returns whether there was one. */
+    /** Rolls back the transactions of lost workers, which lock their stored offsets. Returns whether there was one. */
     public boolean endIdleTransactions() {
         String query = dialect.endIdleTransactions();
         if (query == null || config.idleTimeoutMs() == 0) {
@@ -422,10 +424,10 @@ public final class SinkOffsets {
     }
 
     /** Returns whether records of a topic are written, and not those of an earlier one of its name. */
-    public boolean hasMark(String topic, @Nullable String topicId) {
+    public boolean hasOffset(String topic, @Nullable String topicId) {
         return read().entrySet().stream()
                 .anyMatch(stored -> stored.getKey().topic().equals(topic)
-                        && !Objects.requireNonNull(stored.getValue().mark()).isOfOtherTopicThan(topicId));
+                        && !Objects.requireNonNull(stored.getValue().offset()).isOfOtherTopicThan(topicId));
     }
 
     /** Has all partitions of a topic written from their beginning. */
@@ -437,12 +439,12 @@ public final class SinkOffsets {
         });
     }
 
-    /** Has partitions written from their beginning if their marks are those of an earlier topic. */
+    /** Has partitions written from their beginning if their stored offsets are those of an earlier topic. */
     public void rewindNewTopics(Collection<TopicPartition> partitions, Map<String, String> topicIds) {
         read().forEach((partition, stored) -> {
             if (partitions.contains(partition)
-                    && Objects.requireNonNull(stored.mark()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
-                replace(partition, stored.mark(), Mark.at(0));
+                    && Objects.requireNonNull(stored.offset()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
+                replace(partition, stored.offset(), StoredOffset.at(0));
             }
         });
     }
@@ -460,11 +462,11 @@ public final class SinkOffsets {
         handle.execute(dialect.delete(table, key()), connector, partition.topic(), partition.partition());
         deleteWaiting(handle, partition, List.copyOf(stored.waiting()));
         if (offset != null) {
-            insert(handle, partition, Mark.at(offset));
+            insert(handle, partition, StoredOffset.at(offset));
         }
     }
 
-    private void insert(Handle handle, TopicPartition partition, Mark to) {
+    private void insert(Handle handle, TopicPartition partition, StoredOffset to) {
         List<@Nullable Object> values = values(partition, to);
         values.addAll(0, List.of(connector, partition.topic(), partition.partition()));
         try {

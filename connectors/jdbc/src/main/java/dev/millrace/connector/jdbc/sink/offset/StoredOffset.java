@@ -8,29 +8,29 @@ import org.jspecify.annotations.Nullable;
  * The written part of a partition.
  *
  * @param next the offset to read next
- * @param timestamp of the record before it; null when the record had none, or when an administrator has set the mark
+ * @param timestamp of the record before it; null when the record had none, or when an administrator has set the stored offset
  * @param topicId null if unknown; then only the timestamp distinguishes the topic from another one of the same name
- * @param keyless the digest of the records without a key before the mark; null if unknown
+ * @param keyless the digest of the records without a key before the stored offset; null if unknown
  */
-record Mark(
+record StoredOffset(
         long next,
         @Nullable Long timestamp,
         @Nullable String topicId,
         @Nullable RecordDigest keyless) {
 
-    static Mark at(long next) {
-        return new Mark(next, null, null, null);
+    static StoredOffset at(long next) {
+        return new StoredOffset(next, null, null, null);
     }
 
-    static Mark after(SinkRecord record) {
-        return new Mark(record.originalKafkaOffset() + 1, record.timestamp(), null, null);
+    static StoredOffset after(SinkRecord record) {
+        return new StoredOffset(record.originalKafkaOffset() + 1, record.timestamp(), null, null);
     }
 
-    Mark with(@Nullable String topicId, @Nullable RecordDigest keyless) {
-        return new Mark(next, timestamp, topicId, keyless);
+    StoredOffset with(@Nullable String topicId, @Nullable RecordDigest keyless) {
+        return new StoredOffset(next, timestamp, topicId, keyless);
     }
 
-    /** Returns whether the ids show that the mark is of another topic. */
+    /** Returns whether the ids show that the stored offset is of another topic. */
     boolean isOfOtherTopicThan(@Nullable String id) {
         return topicId != null && id != null && !topicId.equals(id);
     }

@@ -7,15 +7,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mark at which a partition can't continue.
+ * A stored offset at which a partition can't continue.
  *
  * @param evidence the record that has shown it
- * @param otherTable the table of the mark, if the settings name another
- * @param hasWaitingRows whether some records before the mark are not written
+ * @param otherTable the table of the stored offset, if the settings name another
+ * @param hasWaitingRows whether some records before the stored offset are not written
  */
-record StaleMark(
+record StaleOffset(
         Cause cause,
-        Mark mark,
+        StoredOffset offset,
         SinkRecord evidence,
         @Nullable String otherTable,
         boolean hasWaitingRows) {
@@ -25,7 +25,7 @@ record StaleMark(
         OTHER_TOPIC,
         /** The topic has the same id, and has lost its last records, as in a power failure. */
         LOST_RECORDS,
-        /** One of the two: the topic ends before the mark, and its id is unknown. */
+        /** One of the two: the topic ends before the stored offset, and its id is unknown. */
         SHORTER_TOPIC,
         OTHER_TABLE
     }
@@ -42,7 +42,7 @@ record StaleMark(
     Text explain(String connector, String table) {
         String topic =
                 "topic " + partition().topic() + " partition " + partition().partition();
-        long last = mark.next() - 1;
+        long last = offset.next() - 1;
         String offsets = " /connectors/" + connector + "/offsets";
         Text again = Text.of(
                 "to write its records, empty table " + table + " and start again",
