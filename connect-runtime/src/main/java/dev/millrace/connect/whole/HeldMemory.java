@@ -39,9 +39,9 @@ public final class HeldMemory {
         return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, sinks.get())));
     }
 
-    /** Returns how many bytes each of these lanes may read ahead. */
-    long shareOf(Collection<Lane> all) {
-        long busy = all.stream().filter(lane -> !lane.runs.isEmpty()).count();
+    /** Returns how many bytes each of these buffers may read ahead. */
+    long shareOf(Collection<PartitionBuffer> all) {
+        long busy = all.stream().filter(buffer -> !buffer.runs.isEmpty()).count();
         return aheadBytesMax() / Math.max(1, busy);
     }
 }

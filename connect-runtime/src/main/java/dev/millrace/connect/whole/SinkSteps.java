@@ -70,7 +70,7 @@ public final class SinkSteps {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final WholeTransactions whole;
-    private final SteppedLanes lanes;
+    private final SteppedBuffers buffers;
     private final StepGoals goals;
     private final ReplacedTopics replaced;
     private final Scratch scratch;
@@ -115,7 +115,7 @@ public final class SinkSteps {
             Scratch scratch,
             Host host) {
         this.whole = whole;
-        this.lanes = whole.stepped();
+        this.buffers = whole.stepped();
         this.goals = new StepGoals(whole, positions, replaced, host);
         this.replaced = replaced;
         this.scratch = scratch;
@@ -161,19 +161,19 @@ public final class SinkSteps {
      * some work for each partition, so the rest grows with their number.
      */
     public void rest(long nowMs) {
-        boolean isIdle = phase == Phase.IDLE && !lanes.isHolding() && nowMs - QUIET_MS >= silentSinceMs;
+        boolean isIdle = phase == Phase.IDLE && !buffers.isHolding() && nowMs - QUIET_MS >= silentSinceMs;
         if (isIdle
                 && !goals.topics().isEmpty()
                 && whole.plainPartitions().isEmpty()
                 && replaced.names().isEmpty()) {
-            goals.awaitChange(Math.min(REST_MS_MAX, lanes.partitions().size() * REST_MS_PER_PARTITION));
+            goals.awaitChange(Math.min(REST_MS_MAX, buffers.partitions().size() * REST_MS_PER_PARTITION));
         }
     }
 
     /** Waits if records lack only their position, and returns how long the next poll may wait. */
     public long awaitPosition(long timeoutMs) {
         long waitMs = Math.min(timeoutMs, WAIT_MS_MAX);
-        if (phase != Phase.IDLE || !lanes.isHolding()) {
+        if (phase != Phase.IDLE || !buffers.isHolding()) {
             waits = 0;
             return phase == Phase.STREAMING ? waitMs : timeoutMs;
         }
@@ -205,7 +205,7 @@ public final class SinkSteps {
         boolean hasNews = step == null && goals.refresh();
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new LinkedHashMap<>();
         ConsumerRecords<byte[], byte[]> plain =
-                hasTopics() ? lanes.take(polled, step == null ? Map.of() : ends, batch) : polled;
+                hasTopics() ? buffers.take(polled, step == null ? Map.of() : ends, batch) : polled;
         if (step == null) {
             openedMs = nowMs;
             ConsumerRecords<byte[], byte[]> released = whole.step(plain);
@@ -216,8 +216,9 @@ public final class SinkSteps {
             choose(nowMs);
         }
         boolean isDue = phase != Phase.IDLE && release(batch, nowMs);
-        boolean awaitsOtherLanes = phase == Phase.GATHERING && lanes.bytesBefore(ends) >= WholeTransactions.BATCH_BYTES;
-        lanes.steer(awaitsOtherLanes ? Map.of() : ends);
+        boolean awaitsOtherPartitions =
+                phase == Phase.GATHERING && buffers.bytesBefore(ends) >= WholeTransactions.BATCH_BYTES;
+        buffers.steer(awaitsOtherPartitions ? Map.of() : ends);
         if (batch.isEmpty() && !isDue && !isQuiet) {
             return null;
         }
@@ -232,13 +233,14 @@ public final class SinkSteps {
         progressMs = nowMs;
         if (newest == null) {
             goals.invalidate();
-        } else if (!lanes.areReleased(newest.ends()) || !newest.completed().isEmpty()) {
+        } else if (!buffers.areReleased(newest.ends()) || !newest.completed().isEmpty()) {
             enter(Phase.GATHERING, newest);
         } else {
             failedEnds = null;
-            boolean mayStream = lanes.bytes() >= WholeTransactions.BATCH_BYTES && !needsFlush && newest.covers(givenUp);
+            boolean mayStream =
+                    buffers.bytes() >= WholeTransactions.BATCH_BYTES && !needsFlush && newest.covers(givenUp);
             Map<TopicPartition, Long> open = mayStream ? goals.openEnds(newest) : Map.of();
-            if (mayStream && lanes.bytesBefore(open) >= WholeTransactions.BATCH_BYTES) {
+            if (mayStream && buffers.bytesBefore(open) >= WholeTransactions.BATCH_BYTES) {
                 enter(Phase.STREAMING, newest);
                 ends = open;
                 othersWaitSinceMs = NEVER;
@@ -300,10 +302,10 @@ public final class SinkSteps {
     /** Adds the records that are due to a batch. Returns whether the writer needs that batch even if it is empty. */
     private boolean release(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch, long nowMs) {
         boolean isFirst = step == null;
-        long bytes = lanes.bytesBefore(ends);
+        long bytes = buffers.bytesBefore(ends);
         boolean isFull =
-                bytes >= WholeTransactions.BATCH_BYTES && !(phase == Phase.GATHERING && lanes.lacksFirstRecord(ends));
-        if (isFirst && !isFull && !lanes.areRead(ends)) {
+                bytes >= WholeTransactions.BATCH_BYTES && !(phase == Phase.GATHERING && buffers.lacksFirstRecord(ends));
+        if (isFirst && !isFull && !buffers.areRead(ends)) {
             return false;
         }
         if (isFirst && phase != Phase.IN_PARTS && (bytes > 0 || !completed().isEmpty())) {
@@ -314,10 +316,10 @@ public final class SinkSteps {
             phase = phase == Phase.GATHERING ? Phase.WRITING : phase;
             open(0);
         }
-        lanes.release(ends, batch, isFirst);
+        buffers.release(ends, batch, isFirst);
         progressMs = batch.isEmpty() ? progressMs : nowMs;
-        hasMore = lanes.bytesBefore(ends) > 0;
-        boolean isLast = phase != Phase.STREAMING && !hasMore && lanes.areRead(ends);
+        hasMore = buffers.bytesBefore(ends) > 0;
+        boolean isLast = phase != Phase.STREAMING && !hasMore && buffers.areRead(ends);
         if (step != null) {
             batch.forEach(this::noteOffsets);
             step.onBatch(isLast, phase == Phase.STREAMING);
@@ -402,7 +404,7 @@ public final class SinkSteps {
         waits = 0;
         enter(Phase.IDLE, Goal.NONE);
         goals.invalidate();
-        hasMore = lanes.isHolding();
+        hasMore = buffers.isHolding();
     }
 
     /** Call it before the task moves in its partitions for another reason. A split step goes on. */

@@ -86,13 +86,13 @@ final class StepGoals {
         }
     }
 
-    /** Sorts the lanes by the kinds of their topics, and returns whether there may be a new goal. */
+    /** Sorts the buffers by the kinds of their topics, and returns whether there may be a new goal. */
     boolean refresh() {
         if (syncedTopics.isEmpty() || (version != null && version == positions().version())) {
             return !replaced.names().isEmpty();
         }
         version = positions().version();
-        topics = whole.sortLanes(this::isStepped);
+        topics = whole.sortBuffers(this::isStepped);
         syncedTopics.addAll(topics);
         Set<Problem> held = new HashSet<>();
         positions()
@@ -161,7 +161,7 @@ final class StepGoals {
         return new Goal(position, ends, completed);
     }
 
-    /** See {@link SteppedLanes#reachable}. */
+    /** See {@link SteppedBuffers#reachable}. */
     Goal reachable(Goal goal) {
         Map<TopicPartition, Long> ends = whole.stepped().reachable(goal.ends);
         hasLostEnds = !ends.equals(goal.ends);

@@ -1,8 +1,8 @@
 package dev.millrace.connect.whole;
 
 import dev.millrace.connect.mirror.PartitionReader;
-import dev.millrace.connect.whole.Lane.Ends;
-import dev.millrace.connect.whole.Lane.Run;
+import dev.millrace.connect.whole.PartitionBuffer.Ends;
+import dev.millrace.connect.whole.PartitionBuffer.Run;
 import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,8 +69,8 @@ public final class WholeTransactions {
     private final Input input;
     private final HeldMemory memory;
     private final Corrections corrections;
-    private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
-    private final SteppedLanes stepped;
+    private final Map<TopicPartition, PartitionBuffer> buffers = new LinkedHashMap<>();
+    private final SteppedBuffers stepped;
 
     /** The last group of each mirror that was too large. */
     private final Map<String, Group> inParts = new HashMap<>();
@@ -94,10 +94,10 @@ public final class WholeTransactions {
         this.input = input;
         this.memory = memory;
         this.corrections = new Corrections(input);
-        this.stepped = new SteppedLanes(input, memory, corrections, topics::add);
+        this.stepped = new SteppedBuffers(input, memory, corrections, topics::add);
     }
 
-    SteppedLanes stepped() {
+    SteppedBuffers stepped() {
         return stepped;
     }
 
@@ -107,19 +107,19 @@ public final class WholeTransactions {
 
     /** Notes a row that the target has refused. Returns whether it is a mirror's, whose correction may come. */
     public boolean awaitCorrection(TopicPartition partition, long offset) {
-        Lane lane = lanes.get(partition);
-        return (lane == null ? stepped.get(partition) != null : lane.mirror != null)
+        PartitionBuffer buffer = buffers.get(partition);
+        return (buffer == null ? stepped.get(partition) != null : buffer.mirror != null)
                 && corrections.await(partition, offset);
     }
 
     public void onAssigned(Collection<TopicPartition> partitions) {
-        partitions.forEach(partition -> lanes.put(partition, new Lane(partition)));
-        lanes.values().forEach(lane -> lane.runs.forEach(run -> run.ends = null));
+        partitions.forEach(partition -> buffers.put(partition, new PartitionBuffer(partition)));
+        buffers.values().forEach(buffer -> buffer.runs.forEach(run -> run.ends = null));
         countAsSink();
     }
 
     public void onRevoked(Collection<TopicPartition> partitions) {
-        partitions.forEach(lanes::remove);
+        partitions.forEach(buffers::remove);
         partitions.forEach(stepped.partitions()::remove);
         corrections.onRevoked(partitions);
         reserve(0);
@@ -128,7 +128,7 @@ public final class WholeTransactions {
 
     private void countAsSink() {
         boolean hadPartitions = hasPartitions;
-        hasPartitions = !lanes.isEmpty() || !stepped.partitions().isEmpty();
+        hasPartitions = !buffers.isEmpty() || !stepped.partitions().isEmpty();
         if (hasPartitions != hadPartitions) {
             memory.addSinks(hasPartitions ? 1 : -1);
         }
@@ -136,13 +136,13 @@ public final class WholeTransactions {
 
     /** Drops the records of a partition in which the task has moved the consumer. */
     public void onSeek(TopicPartition partition) {
-        lanes.replace(partition, new Lane(partition));
+        buffers.replace(partition, new PartitionBuffer(partition));
         stepped.onSeek(partition);
     }
 
-    /** Moves the lanes whose topics have got or lost their positions, and returns the topics that have some. */
-    Set<String> sortLanes(Predicate<String> isStepped) {
-        holding |= stepped.exchange(lanes, isStepped);
+    /** Moves the buffers whose topics have got or lost their positions, and returns the topics that have some. */
+    Set<String> sortBuffers(Predicate<String> isStepped) {
+        holding |= stepped.exchange(buffers, isStepped);
         return steppedTopics();
     }
 
@@ -151,16 +151,16 @@ public final class WholeTransactions {
     }
 
     Set<TopicPartition> plainPartitions() {
-        return lanes.keySet();
+        return buffers.keySet();
     }
 
     /** Returns the ends of the plain partitions; none if the brokers don't answer. */
     Map<TopicPartition, Long> plainEnds() {
-        return Objects.requireNonNullElse(lanes.isEmpty() ? null : input.highWatermarks(lanes.keySet()), Map.of());
+        return Objects.requireNonNullElse(buffers.isEmpty() ? null : input.highWatermarks(buffers.keySet()), Map.of());
     }
 
     boolean isBefore(Map<TopicPartition, Long> plainEnds) {
-        return lanes.values().stream().anyMatch(lane -> lane.position(input) < lane.endIn(plainEnds));
+        return buffers.values().stream().anyMatch(buffer -> buffer.position(input) < buffer.endIn(plainEnds));
     }
 
     /** Moves the consumer back to a partition's held records, and drops them. Returns whether there were any. */
@@ -181,8 +181,8 @@ public final class WholeTransactions {
 
     /** Returns the first offset that is read and not released; negative if there is none. */
     public long firstHeld(TopicPartition partition) {
-        Lane lane = lanes.getOrDefault(partition, stepped.get(partition));
-        return lane == null ? Lane.NONE : lane.firstOffset();
+        PartitionBuffer buffer = buffers.getOrDefault(partition, stepped.get(partition));
+        return buffer == null ? PartitionBuffer.NONE : buffer.firstOffset();
     }
 
     /** Returns a view of the topics that have had a mirror's changes. */
@@ -191,7 +191,7 @@ public final class WholeTransactions {
     }
 
     long heldBytes() {
-        return lanes.values().stream().mapToLong(lane -> lane.bytes).sum();
+        return buffers.values().stream().mapToLong(buffer -> buffer.bytes).sum();
     }
 
     public boolean isHolding() {
@@ -209,14 +209,14 @@ public final class WholeTransactions {
         batchBytes = 0;
         polled.partitions().forEach(partition -> add(partition, polled.records(partition)));
         if (holding) {
-            lanes.keySet().stream().filter(input::isPaused).toList().forEach(this::unread);
+            buffers.keySet().stream().filter(input::isPaused).toList().forEach(this::unread);
             while (batchBytes < BATCH_BYTES && releaseNext()) {
-                readsAheadLeft = 2 * lanes.size();
+                readsAheadLeft = 2 * buffers.size();
             }
             if (!hasMore()) {
                 steer();
             }
-            holding = lanes.values().stream().anyMatch(lane -> lane.firstOffset() >= 0);
+            holding = buffers.values().stream().anyMatch(buffer -> buffer.firstOffset() >= 0);
         } else {
             reserve(0);
         }
@@ -226,17 +226,17 @@ public final class WholeTransactions {
     }
 
     private void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
-        Lane lane = lanes.computeIfAbsent(partition, Lane::new);
-        if (lane.isParked()) {
+        PartitionBuffer buffer = buffers.computeIfAbsent(partition, PartitionBuffer::new);
+        if (buffer.isParked()) {
             return;
         }
-        lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
-        lane.arrivalStep = step;
-        if (lane.runs.isEmpty() && !Group.hasNumbers(input.unwrap(partition, records))) {
+        buffer.mirror = Group.mirrorOf(records.get(records.size() - 1));
+        buffer.arrivalStep = step;
+        if (buffer.runs.isEmpty() && !Group.hasNumbers(input.unwrap(partition, records))) {
             batch.put(partition, records);
         } else {
-            records.forEach(record -> lane.add(record, corrections));
-            if (lane.mirror != null) {
+            records.forEach(record -> buffer.add(record, corrections));
+            if (buffer.mirror != null) {
                 topics.add(partition.topic());
             }
             holding = true;
@@ -270,10 +270,10 @@ public final class WholeTransactions {
 
     private boolean release(@Nullable Group group, long batchBytesMax) {
         long before = batchBytes;
-        for (Lane lane : lanes.values()) {
-            if (lane.startsWith(group) && batchBytes < batchBytesMax) {
-                batchBytes += lane.release(
-                        batch.computeIfAbsent(lane.partition, absent -> new ArrayList<>()),
+        for (PartitionBuffer buffer : buffers.values()) {
+            if (buffer.startsWith(group) && batchBytes < batchBytesMax) {
+                batchBytes += buffer.release(
+                        batch.computeIfAbsent(buffer.partition, absent -> new ArrayList<>()),
                         batchBytesMax - batchBytes,
                         Long.MAX_VALUE);
             }
@@ -281,11 +281,11 @@ public final class WholeTransactions {
         return batchBytes > before;
     }
 
-    /** Returns the lowest group of each mirror among those that are first in a lane. */
+    /** Returns the lowest group of each mirror among those that are first in a buffer. */
     private Collection<Group> nextGroups() {
         Map<String, Group> next = new LinkedHashMap<>();
-        for (Lane lane : lanes.values()) {
-            Group group = lane.runs.isEmpty() ? null : lane.runs.getFirst().group;
+        for (PartitionBuffer buffer : buffers.values()) {
+            Group group = buffer.runs.isEmpty() ? null : buffer.runs.getFirst().group;
             if (group != null) {
                 next.merge(group.mirror(), group, (one, other) -> one.number() <= other.number() ? one : other);
             }
@@ -294,9 +294,9 @@ public final class WholeTransactions {
     }
 
     private List<Run> runsOf(Group group) {
-        return lanes.values().stream()
-                .filter(lane -> lane.startsWith(group))
-                .map(lane -> lane.runs.getFirst())
+        return buffers.values().stream()
+                .filter(buffer -> buffer.startsWith(group))
+                .map(buffer -> buffer.runs.getFirst())
                 .toList();
     }
 
@@ -316,47 +316,48 @@ public final class WholeTransactions {
                 .min(Comparator.comparingLong(Ends::step))
                 .orElseGet(this::currentEnds);
         return limits != null
-                && lanes.values().stream()
-                        .noneMatch(lane -> mayContinue(lane, group, limits) && lane.position(input) < limits.of(lane));
+                && buffers.values().stream()
+                        .noneMatch(buffer ->
+                                mayContinue(buffer, group, limits) && buffer.position(input) < limits.of(buffer));
     }
 
-    private boolean mayContinue(Lane lane, Group group, Ends limits) {
-        if (!lane.runs.isEmpty()) {
-            return lane.runs.size() == 1 && lane.startsWith(group);
+    private boolean mayContinue(PartitionBuffer buffer, Group group, Ends limits) {
+        if (!buffer.runs.isEmpty()) {
+            return buffer.runs.size() == 1 && buffer.startsWith(group);
         }
         // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
-        return !input.isPaused(lane.partition)
-                && (lane.mirror == null ? lane.arrivalStep < limits.step() : lane.mirror.equals(group.mirror()));
+        return !input.isPaused(buffer.partition)
+                && (buffer.mirror == null ? buffer.arrivalStep < limits.step() : buffer.mirror.equals(group.mirror()));
     }
 
     /** Asks the brokers at most once in a step. */
     private @Nullable Ends currentEnds() {
         if (askedStep != step) {
             askedStep = step;
-            Map<TopicPartition, Long> offsets = input.highWatermarks(lanes.keySet());
+            Map<TopicPartition, Long> offsets = input.highWatermarks(buffers.keySet());
             ends = offsets == null ? null : new Ends(step, offsets);
-            for (Lane lane : lanes.values()) {
-                lane.runs.forEach(run -> run.ends = run.ends == null ? ends : run.ends);
+            for (PartitionBuffer buffer : buffers.values()) {
+                buffer.runs.forEach(run -> run.ends = run.ends == null ? ends : run.ends);
             }
         }
         return ends;
     }
 
-    /** Parks the lanes that are far ahead, and reads on in those that the next groups need. */
+    /** Parks the buffers that are far ahead, and reads on in those that the next groups need. */
     private void steer() {
         Collection<Group> next = nextGroups();
-        long share = memory.shareOf(lanes.values());
-        for (Lane lane : lanes.values()) {
-            Run first = lane.runs.peekFirst();
+        long share = memory.shareOf(buffers.values());
+        for (PartitionBuffer buffer : buffers.values()) {
+            Run first = buffer.runs.peekFirst();
             long needed = first != null && next.contains(first.group) ? first.bytes : 0;
-            long ahead = lane.bytes - needed;
+            long ahead = buffer.bytes - needed;
             if (ahead == 0) {
-                lane.resume(input);
-            } else if (ahead > (lane.arrivalStep == step ? share : 2 * share)) {
-                Ends current = lane.isParked() ? null : currentEnds();
-                lane.park(needed + share * 3 / 2);
+                buffer.resume(input);
+            } else if (ahead > (buffer.arrivalStep == step ? share : 2 * share)) {
+                Ends current = buffer.isParked() ? null : currentEnds();
+                buffer.park(needed + share * 3 / 2);
                 if (current != null) {
-                    input.seek(lane.partition, current.of(lane));
+                    input.seek(buffer.partition, current.of(buffer));
                 }
             }
         }
@@ -369,14 +370,15 @@ public final class WholeTransactions {
         if (known == null) {
             return;
         }
-        Lane parked = lanes.values().stream()
-                .filter(Lane::isParked)
-                .max(Comparator.comparingLong(lane -> known.of(lane) - lane.parkedAt))
+        PartitionBuffer parked = buffers.values().stream()
+                .filter(PartitionBuffer::isParked)
+                .max(Comparator.comparingLong(buffer -> known.of(buffer) - buffer.parkedAt))
                 .orElse(null);
         if (readsAheadLeft > 0
                 && parked != null
-                && lanes.values().stream()
-                        .allMatch(lane -> lane.isParked() || known.of(lane) - lane.position(input) <= POLL_OFFSETS)) {
+                && buffers.values().stream()
+                        .allMatch(buffer ->
+                                buffer.isParked() || known.of(buffer) - buffer.position(input) <= POLL_OFFSETS)) {
             readsAheadLeft--;
             parked.resume(input);
         }

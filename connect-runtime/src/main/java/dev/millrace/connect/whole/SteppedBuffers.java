@@ -16,15 +16,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the records of the partitions that are delivered in steps, and releases them up to given ends. Task's thread only. */
-final class SteppedLanes {
-    private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
+final class SteppedBuffers {
+    private final Map<TopicPartition, PartitionBuffer> buffers = new LinkedHashMap<>();
     private final WholeTransactions.Input input;
     private final HeldMemory memory;
     private final Corrections corrections;
     private final Consumer<String> onChanges;
 
     /** @param onChanges takes each topic that has a mirror's changes */
-    SteppedLanes(
+    SteppedBuffers(
             WholeTransactions.Input input, HeldMemory memory, Corrections corrections, Consumer<String> onChanges) {
         this.input = input;
         this.memory = memory;
@@ -32,14 +32,14 @@ final class SteppedLanes {
         this.onChanges = onChanges;
     }
 
-    /** Takes the lanes of stepped topics from the plain ones, and gives the others back. Returns whether any has moved. */
-    boolean exchange(Map<TopicPartition, Lane> plain, Predicate<String> isStepped) {
+    /** Takes the buffers of stepped topics from the plain ones, and gives the others back. Returns whether any has moved. */
+    boolean exchange(Map<TopicPartition, PartitionBuffer> plain, Predicate<String> isStepped) {
         boolean hasMoved = false;
-        for (Lane lane :
-                Stream.concat(plain.values().stream(), lanes.values().stream()).toList()) {
-            boolean steps = isStepped.test(lane.partition.topic());
-            if ((steps ? plain : lanes).remove(lane.partition) != null) {
-                (steps ? lanes : plain).put(lane.partition, lane);
+        for (PartitionBuffer buffer : Stream.concat(plain.values().stream(), buffers.values().stream())
+                .toList()) {
+            boolean steps = isStepped.test(buffer.partition.topic());
+            if ((steps ? plain : buffers).remove(buffer.partition) != null) {
+                (steps ? buffers : plain).put(buffer.partition, buffer);
                 hasMoved = true;
             }
         }
@@ -47,27 +47,27 @@ final class SteppedLanes {
     }
 
     Set<TopicPartition> partitions() {
-        return lanes.keySet();
+        return buffers.keySet();
     }
 
     @Nullable
-    Lane get(TopicPartition partition) {
-        return lanes.get(partition);
+    PartitionBuffer get(TopicPartition partition) {
+        return buffers.get(partition);
     }
 
     void onSeek(TopicPartition partition) {
-        lanes.replace(partition, new Lane(partition));
+        buffers.replace(partition, new PartitionBuffer(partition));
     }
 
     long bytes() {
-        return lanes.values().stream().mapToLong(lane -> lane.bytes).sum();
+        return buffers.values().stream().mapToLong(buffer -> buffer.bytes).sum();
     }
 
     boolean isHolding() {
-        return lanes.values().stream().anyMatch(lane -> lane.firstOffset() >= 0);
+        return buffers.values().stream().anyMatch(buffer -> buffer.firstOffset() >= 0);
     }
 
-    /** Takes the polled records of these lanes, and returns the others. Those before the ends go straight into the batch if none is held. */
+    /** Takes the polled records of these buffers, and returns the others. Those before the ends go straight into the batch if none is held. */
     ConsumerRecords<byte[], byte[]> take(
             ConsumerRecords<byte[], byte[]> polled,
             Map<TopicPartition, Long> ends,
@@ -75,18 +75,18 @@ final class SteppedLanes {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> others = new LinkedHashMap<>();
         for (TopicPartition partition : polled.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> records = polled.records(partition);
-            Lane lane = lanes.get(partition);
-            if (lane == null) {
+            PartitionBuffer buffer = buffers.get(partition);
+            if (buffer == null) {
                 others.put(partition, records);
-            } else if (!lane.isParked()) {
-                lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
-                if (lane.mirror != null && Group.hasNumbers(input.unwrap(partition, records))) {
+            } else if (!buffer.isParked()) {
+                buffer.mirror = Group.mirrorOf(records.get(records.size() - 1));
+                if (buffer.mirror != null && Group.hasNumbers(input.unwrap(partition, records))) {
                     onChanges.accept(partition.topic());
                 }
-                if (lane.runs.isEmpty() && records.get(records.size() - 1).offset() < lane.endIn(ends)) {
+                if (buffer.runs.isEmpty() && records.get(records.size() - 1).offset() < buffer.endIn(ends)) {
                     batch.put(partition, records);
                 } else {
-                    records.forEach(record -> lane.add(record, corrections));
+                    records.forEach(record -> buffer.add(record, corrections));
                 }
             }
         }
@@ -95,12 +95,12 @@ final class SteppedLanes {
 
     /** Returns whether all records before the ends are held or released. */
     boolean areRead(Map<TopicPartition, Long> ends) {
-        return lanes.values().stream().allMatch(lane -> Math.max(0, lane.position(input)) >= lane.endIn(ends));
+        return buffers.values().stream().allMatch(buffer -> Math.max(0, buffer.position(input)) >= buffer.endIn(ends));
     }
 
     /** Returns the ends with 0 for each that its partition does not have, as when a topic was created again while its writer is stopped. */
     Map<TopicPartition, Long> reachable(Map<TopicPartition, Long> ends) {
-        Map<TopicPartition, Long> watermarks = Objects.requireNonNullElse(input.highWatermarks(lanes.keySet()), ends);
+        Map<TopicPartition, Long> watermarks = Objects.requireNonNullElse(input.highWatermarks(buffers.keySet()), ends);
         Map<TopicPartition, Long> kept = new HashMap<>(ends);
         kept.replaceAll((partition, end) -> watermarks.getOrDefault(partition, end) < end ? 0 : end);
         return kept;
@@ -110,45 +110,45 @@ final class SteppedLanes {
         return bytesBefore(ends) == 0 && areRead(ends);
     }
 
-    /** Returns the size of the lanes that hold a record before their end. */
+    /** Returns the size of the buffers that hold a record before their end. */
     long bytesBefore(Map<TopicPartition, Long> ends) {
-        return lanes.values().stream()
-                .filter(lane -> lane.hasRecordBefore(lane.endIn(ends)))
-                .mapToLong(lane -> lane.bytes)
+        return buffers.values().stream()
+                .filter(buffer -> buffer.hasRecordBefore(buffer.endIn(ends)))
+                .mapToLong(buffer -> buffer.bytes)
                 .sum();
     }
 
     /** Returns whether a partition with records before its end is still at its beginning. */
     boolean lacksFirstRecord(Map<TopicPartition, Long> ends) {
-        return lanes.values().stream().anyMatch(lane -> lane.endIn(ends) > 0 && lane.position(input) <= 0);
+        return buffers.values().stream().anyMatch(buffer -> buffer.endIn(ends) > 0 && buffer.position(input) <= 0);
     }
 
-    /** @param isFirst whether the batch gets a record of each lane, even if it is full */
+    /** @param isFirst whether the batch gets a record of each buffer, even if it is full */
     void release(
             Map<TopicPartition, Long> ends,
             Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch,
             boolean isFirst) {
         long roomBytes = WholeTransactions.BATCH_BYTES;
-        for (Lane lane : lanes.values()) {
-            long end = lane.endIn(ends);
+        for (PartitionBuffer buffer : buffers.values()) {
+            long end = buffer.endIn(ends);
             roomBytes = isFirst ? Math.max(1, roomBytes) : roomBytes;
-            while (roomBytes > 0 && lane.hasRecordBefore(end)) {
-                roomBytes -= lane.release(
-                        batch.computeIfAbsent(lane.partition, absent -> new ArrayList<>()), roomBytes, end);
+            while (roomBytes > 0 && buffer.hasRecordBefore(end)) {
+                roomBytes -= buffer.release(
+                        batch.computeIfAbsent(buffer.partition, absent -> new ArrayList<>()), roomBytes, end);
             }
         }
     }
 
-    /** Reads on in the lanes that the ends need, and parks those that are far beyond them. */
+    /** Reads on in the buffers that the ends need, and parks those that are far beyond them. */
     void steer(Map<TopicPartition, Long> ends) {
-        long share = memory.shareOf(lanes.values());
-        for (Lane lane : lanes.values()) {
-            if (lane.runs.isEmpty() || lane.hasRecordBefore(lane.endIn(ends))) {
-                lane.resume(input);
-            } else if (lane.bytes > share) {
+        long share = memory.shareOf(buffers.values());
+        for (PartitionBuffer buffer : buffers.values()) {
+            if (buffer.runs.isEmpty() || buffer.hasRecordBefore(buffer.endIn(ends))) {
+                buffer.resume(input);
+            } else if (buffer.bytes > share) {
                 Map<TopicPartition, Long> watermarks =
-                        lane.isParked() ? null : input.highWatermarks(Set.of(lane.partition));
-                lane.park(share / 2);
+                        buffer.isParked() ? null : input.highWatermarks(Set.of(buffer.partition));
+                buffer.park(share / 2);
                 if (watermarks != null) {
                     watermarks.forEach(input::seek);
                 }

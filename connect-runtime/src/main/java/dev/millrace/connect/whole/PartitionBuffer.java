@@ -13,7 +13,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /** The held records of one partition, in their order. */
-final class Lane {
+final class PartitionBuffer {
 
     static final long NONE = -1;
 
@@ -24,8 +24,8 @@ final class Lane {
 
     /** The high watermarks of all partitions, as of one step. */
     record Ends(long step, Map<TopicPartition, Long> offsets) {
-        long of(Lane lane) {
-            return offsets.getOrDefault(lane.partition, 0L);
+        long of(PartitionBuffer buffer) {
+            return offsets.getOrDefault(buffer.partition, 0L);
         }
     }
 
@@ -56,13 +56,13 @@ final class Lane {
 
     long arrivalStep = NONE;
 
-    /** The next offset to read while the lane is parked. */
+    /** The next offset to read while the buffer is parked. */
     long parkedAt = NONE;
 
     private Header[] lastHeaders = {};
     private @Nullable Group lastGroup;
 
-    Lane(TopicPartition partition) {
+    PartitionBuffer(TopicPartition partition) {
         this.partition = partition;
     }
 
@@ -152,7 +152,7 @@ final class Lane {
         return before - bytes;
     }
 
-    /** Takes no more records, and drops those after the first one beyond a size. That one shows the lane's next group. */
+    /** Takes no more records, and drops those after the first one beyond a size. That one shows the buffer's next group. */
     void park(long keptBytes) {
         Run run = runs.getLast();
         while (bytes - run.records.getLast().bytes() > keptBytes) {
