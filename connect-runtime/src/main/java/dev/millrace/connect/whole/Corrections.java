@@ -33,7 +33,7 @@ public final class Corrections {
 
     private static final int KEY_OVERHEAD_BYTES = 128;
 
-    /** One reading, from a refused row to the end of the group that corrects it. */
+    /** One reading, from a refused row to the end of the source batch that corrects it. */
     private static final class Search {
         final TopicPartition partition;
         final long start;
@@ -46,7 +46,7 @@ public final class Corrections {
         long position;
 
         @Nullable
-        Group group;
+        SourceBatch sourceBatch;
 
         boolean isOver;
 
@@ -57,14 +57,14 @@ public final class Corrections {
         }
 
         void add(ConsumerRecord<byte[], byte[]> record) {
-            isOver |= superseded.get(0) && !Objects.equals(group, Group.of(record));
+            isOver |= superseded.get(0) && !Objects.equals(sourceBatch, SourceBatch.of(record));
             if (isOver || record.key() == null) {
                 return;
             }
             if (watchedBytes == 0 && record.offset() > start) {
                 superseded.set(0); // By compaction.
             }
-            group = Group.of(record);
+            sourceBatch = SourceBatch.of(record);
             ByteBuffer key = ByteBuffer.wrap(record.key());
             Long before = lastOffsets.replace(key, record.offset());
             if (before != null) {
@@ -144,19 +144,19 @@ public final class Corrections {
         return false;
     }
 
-    /** Returns a record's own group, or that of the last correction after it. */
+    /** Returns a record's own source batch, or that of the last correction after it. */
     @Nullable
-    Group groupOf(ConsumerRecord<?, ?> record) {
-        Group group = Group.of(record);
+    SourceBatch sourceBatchOf(ConsumerRecord<?, ?> record) {
+        SourceBatch sourceBatch = SourceBatch.of(record);
         for (Search done : found) {
-            Group later = done.group;
-            if (group != null
+            SourceBatch later = done.sourceBatch;
+            if (sourceBatch != null
                     && later != null
-                    && later.mirror().equals(group.mirror())
-                    && later.number() > group.number()) {
-                group = later;
+                    && later.mirror().equals(sourceBatch.mirror())
+                    && later.number() > sourceBatch.number()) {
+                sourceBatch = later;
             }
         }
-        return group;
+        return sourceBatch;
     }
 }

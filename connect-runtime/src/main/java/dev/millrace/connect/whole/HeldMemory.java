@@ -29,9 +29,9 @@ public final class HeldMemory {
         sinks.addAndGet(difference);
     }
 
-    /** A small group stays whole while the large ones of other sinks fill the memory. */
-    boolean refuses(long groupBytes) {
-        return used.get() > bytesMax && groupBytes > bytesMax / 16;
+    /** A small source batch stays whole while the large ones of other sinks fill the memory. */
+    boolean refuses(long sourceBatchBytes) {
+        return used.get() > bytesMax && sourceBatchBytes > bytesMax / 16;
     }
 
     /** Returns how far one sink reads ahead. These records are not converted yet, and take a quarter of their estimate. */

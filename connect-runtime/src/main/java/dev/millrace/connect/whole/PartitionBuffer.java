@@ -31,9 +31,9 @@ final class PartitionBuffer {
 
     private record Held(ConsumerRecord<byte[], byte[]> record, long bytes) {}
 
-    /** Neighbours of one group, or of none. Never empty. */
+    /** Neighbours of one source batch, or of none. Never empty. */
     static final class Run {
-        final @Nullable Group group;
+        final @Nullable SourceBatch sourceBatch;
         private final Deque<Held> records = new ArrayDeque<>(1);
         long bytes;
 
@@ -41,8 +41,8 @@ final class PartitionBuffer {
         @Nullable
         Ends ends;
 
-        private Run(@Nullable Group group) {
-            this.group = group;
+        private Run(@Nullable SourceBatch sourceBatch) {
+            this.sourceBatch = sourceBatch;
         }
     }
 
@@ -60,7 +60,7 @@ final class PartitionBuffer {
     long parkedAt = NONE;
 
     private Header[] lastHeaders = {};
-    private @Nullable Group lastGroup;
+    private @Nullable SourceBatch lastSourceBatch;
 
     PartitionBuffer(TopicPartition partition) {
         this.partition = partition;
@@ -85,9 +85,9 @@ final class PartitionBuffer {
             }
         }
         lastHeaders = headers;
-        lastGroup = differs ? corrections.groupOf(record) : lastGroup;
-        if (runs.isEmpty() || !Objects.equals(runs.getLast().group, lastGroup)) {
-            runs.add(new Run(lastGroup));
+        lastSourceBatch = differs ? corrections.sourceBatchOf(record) : lastSourceBatch;
+        if (runs.isEmpty() || !Objects.equals(runs.getLast().sourceBatch, lastSourceBatch)) {
+            runs.add(new Run(lastSourceBatch));
         }
         Held held = new Held(with(record, headers), RECORD_BYTES + BYTES_PER_BYTE * size);
         runs.getLast().records.add(held);
@@ -118,8 +118,8 @@ final class PartitionBuffer {
         bytes += added;
     }
 
-    boolean startsWith(@Nullable Group group) {
-        return !runs.isEmpty() && Objects.equals(runs.getFirst().group, group);
+    boolean startsWith(@Nullable SourceBatch sourceBatch) {
+        return !runs.isEmpty() && Objects.equals(runs.getFirst().sourceBatch, sourceBatch);
     }
 
     /** Returns the offset of the first record that is read and not released, or {@link #NONE}. */
@@ -152,7 +152,7 @@ final class PartitionBuffer {
         return before - bytes;
     }
 
-    /** Takes no more records, and drops those after the first one beyond a size. That one shows the buffer's next group. */
+    /** Takes no more records, and drops those after the first one beyond a size. That one shows the buffer's next source batch. */
     void park(long keptBytes) {
         Run run = runs.getLast();
         while (bytes - run.records.getLast().bytes() > keptBytes) {

@@ -79,8 +79,8 @@ final class SteppedBuffers {
             if (buffer == null) {
                 others.put(partition, records);
             } else if (!buffer.isParked()) {
-                buffer.mirror = Group.mirrorOf(records.get(records.size() - 1));
-                if (buffer.mirror != null && Group.hasNumbers(input.unwrap(partition, records))) {
+                buffer.mirror = SourceBatch.mirrorOf(records.get(records.size() - 1));
+                if (buffer.mirror != null && SourceBatch.hasNumbers(input.unwrap(partition, records))) {
                     onChanges.accept(partition.topic());
                 }
                 if (buffer.runs.isEmpty() && records.get(records.size() - 1).offset() < buffer.endIn(ends)) {

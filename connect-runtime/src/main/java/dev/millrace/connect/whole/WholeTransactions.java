@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which consumed records a sink gets next, so that each batch has whole {@link Group}s, in the order of their numbers.
+ * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}s, in the order of their numbers.
  * It does so for the topics without positions; {@link SinkSteps} leads the others.
  *
- * <p>A consumer sees a group's first record only after all of them are written. They thus lie below the high watermarks that are
- * looked up afterwards. The group is whole when each partition has reached its watermark or shows another group. Only held records
+ * <p>A consumer sees a source batch's first record only after all of them are written. They thus lie below the high watermarks that are
+ * looked up afterwards. The source batch is whole when each partition has reached its watermark or shows another source batch. Only held records
  * decide, so a rewind or a number that goes back needs no care.
  *
  * <p>A partition that is far ahead is parked: the consumer moves to its end, and comes back later. With a pause, the consumer would keep
@@ -50,7 +50,7 @@ public final class WholeTransactions {
             return records;
         }
 
-        /** Returns whether the connector has paused a partition. No group waits for it. */
+        /** Returns whether the connector has paused a partition. No source batch waits for it. */
         boolean isPaused(TopicPartition partition);
 
         /** Returns null if the brokers don't answer. */
@@ -60,7 +60,7 @@ public final class WholeTransactions {
 
     private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
 
-    /** A batch of this size gets no further group. */
+    /** A batch of this size gets no further source batch. */
     static final long BATCH_BYTES = 2_000_000;
 
     /** The next poll may read this many offsets: 500 records, each with a commit marker. */
@@ -72,8 +72,8 @@ public final class WholeTransactions {
     private final Map<TopicPartition, PartitionBuffer> buffers = new LinkedHashMap<>();
     private final SteppedBuffers stepped;
 
-    /** The last group of each mirror that was too large. */
-    private final Map<String, Group> inParts = new HashMap<>();
+    /** The last source batch of each mirror that was too large. */
+    private final Map<String, SourceBatch> inParts = new HashMap<>();
 
     private final Set<String> topics = new HashSet<>();
 
@@ -83,7 +83,7 @@ public final class WholeTransactions {
     private boolean hasPartitions;
     private boolean holding;
 
-    /** Keeps the task from spinning while a group waits for an open transaction. */
+    /** Keeps the task from spinning while a source batch waits for an open transaction. */
     private int readsAheadLeft;
 
     private long step;
@@ -230,9 +230,9 @@ public final class WholeTransactions {
         if (buffer.isParked()) {
             return;
         }
-        buffer.mirror = Group.mirrorOf(records.get(records.size() - 1));
+        buffer.mirror = SourceBatch.mirrorOf(records.get(records.size() - 1));
         buffer.arrivalStep = step;
-        if (buffer.runs.isEmpty() && !Group.hasNumbers(input.unwrap(partition, records))) {
+        if (buffer.runs.isEmpty() && !SourceBatch.hasNumbers(input.unwrap(partition, records))) {
             batch.put(partition, records);
         } else {
             records.forEach(record -> buffer.add(record, corrections));
@@ -248,30 +248,30 @@ public final class WholeTransactions {
         if (release(null, BATCH_BYTES)) {
             return true;
         }
-        Collection<Group> next = nextGroups();
+        Collection<SourceBatch> next = nextSourceBatches();
         reserve(batchBytes + next.stream().mapToLong(this::bytesOf).sum());
-        for (Group group : next) {
-            if (group.equals(inParts.get(group.mirror()))) {
-                return release(group, BATCH_BYTES);
+        for (SourceBatch sourceBatch : next) {
+            if (sourceBatch.equals(inParts.get(sourceBatch.mirror()))) {
+                return release(sourceBatch, BATCH_BYTES);
             }
-            if (isWhole(group)) {
-                return release(group, Long.MAX_VALUE);
+            if (isWhole(sourceBatch)) {
+                return release(sourceBatch, Long.MAX_VALUE);
             }
-            if (batchBytes == 0 && memory.refuses(bytesOf(group))) {
+            if (batchBytes == 0 && memory.refuses(bytesOf(sourceBatch))) {
                 LOG.warn(
                         "A transaction of {} is too large for the memory, so readers of the target see it arrive in parts; raise MILLRACE_HEAP if they must not.",
-                        group.mirror());
-                inParts.put(group.mirror(), group);
+                        sourceBatch.mirror());
+                inParts.put(sourceBatch.mirror(), sourceBatch);
                 return true;
             }
         }
         return false;
     }
 
-    private boolean release(@Nullable Group group, long batchBytesMax) {
+    private boolean release(@Nullable SourceBatch sourceBatch, long batchBytesMax) {
         long before = batchBytes;
         for (PartitionBuffer buffer : buffers.values()) {
-            if (buffer.startsWith(group) && batchBytes < batchBytesMax) {
+            if (buffer.startsWith(sourceBatch) && batchBytes < batchBytesMax) {
                 batchBytes += buffer.release(
                         batch.computeIfAbsent(buffer.partition, absent -> new ArrayList<>()),
                         batchBytesMax - batchBytes,
@@ -281,27 +281,30 @@ public final class WholeTransactions {
         return batchBytes > before;
     }
 
-    /** Returns the lowest group of each mirror among those that are first in a buffer. */
-    private Collection<Group> nextGroups() {
-        Map<String, Group> next = new LinkedHashMap<>();
+    /** Returns the lowest source batch of each mirror among those that are first in a buffer. */
+    private Collection<SourceBatch> nextSourceBatches() {
+        Map<String, SourceBatch> next = new LinkedHashMap<>();
         for (PartitionBuffer buffer : buffers.values()) {
-            Group group = buffer.runs.isEmpty() ? null : buffer.runs.getFirst().group;
-            if (group != null) {
-                next.merge(group.mirror(), group, (one, other) -> one.number() <= other.number() ? one : other);
+            SourceBatch sourceBatch = buffer.runs.isEmpty() ? null : buffer.runs.getFirst().sourceBatch;
+            if (sourceBatch != null) {
+                next.merge(
+                        sourceBatch.mirror(),
+                        sourceBatch,
+                        (one, other) -> one.number() <= other.number() ? one : other);
             }
         }
         return next.values();
     }
 
-    private List<Run> runsOf(Group group) {
+    private List<Run> runsOf(SourceBatch sourceBatch) {
         return buffers.values().stream()
-                .filter(buffer -> buffer.startsWith(group))
+                .filter(buffer -> buffer.startsWith(sourceBatch))
                 .map(buffer -> buffer.runs.getFirst())
                 .toList();
     }
 
-    private long bytesOf(Group group) {
-        return runsOf(group).stream().mapToLong(run -> run.bytes).sum();
+    private long bytesOf(SourceBatch sourceBatch) {
+        return runsOf(sourceBatch).stream().mapToLong(run -> run.bytes).sum();
     }
 
     private void reserve(long bytes) {
@@ -309,8 +312,8 @@ public final class WholeTransactions {
         reservedBytes = bytes;
     }
 
-    private boolean isWhole(Group group) {
-        Ends limits = runsOf(group).stream()
+    private boolean isWhole(SourceBatch sourceBatch) {
+        Ends limits = runsOf(sourceBatch).stream()
                 .map(run -> run.ends)
                 .filter(Objects::nonNull)
                 .min(Comparator.comparingLong(Ends::step))
@@ -318,16 +321,18 @@ public final class WholeTransactions {
         return limits != null
                 && buffers.values().stream()
                         .noneMatch(buffer ->
-                                mayContinue(buffer, group, limits) && buffer.position(input) < limits.of(buffer));
+                                mayContinue(buffer, sourceBatch, limits) && buffer.position(input) < limits.of(buffer));
     }
 
-    private boolean mayContinue(PartitionBuffer buffer, Group group, Ends limits) {
+    private boolean mayContinue(PartitionBuffer buffer, SourceBatch sourceBatch, Ends limits) {
         if (!buffer.runs.isEmpty()) {
-            return buffer.runs.size() == 1 && buffer.startsWith(group);
+            return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
         // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
         return !input.isPaused(buffer.partition)
-                && (buffer.mirror == null ? buffer.arrivalStep < limits.step() : buffer.mirror.equals(group.mirror()));
+                && (buffer.mirror == null
+                        ? buffer.arrivalStep < limits.step()
+                        : buffer.mirror.equals(sourceBatch.mirror()));
     }
 
     /** Asks the brokers at most once in a step. */
@@ -343,13 +348,13 @@ public final class WholeTransactions {
         return ends;
     }
 
-    /** Parks the buffers that are far ahead, and reads on in those that the next groups need. */
+    /** Parks the buffers that are far ahead, and reads on in those that the next source batches need. */
     private void steer() {
-        Collection<Group> next = nextGroups();
+        Collection<SourceBatch> next = nextSourceBatches();
         long share = memory.shareOf(buffers.values());
         for (PartitionBuffer buffer : buffers.values()) {
             Run first = buffer.runs.peekFirst();
-            long needed = first != null && next.contains(first.group) ? first.bytes : 0;
+            long needed = first != null && next.contains(first.sourceBatch) ? first.bytes : 0;
             long ahead = buffer.bytes - needed;
             if (ahead == 0) {
                 buffer.resume(input);

@@ -64,7 +64,7 @@ class WholeTransactionsTest {
     private static final class World implements WholeTransactions.Input {
         final List<Log> logs = IntStream.range(0, 7).mapToObj(Log::new).toList();
         final WholeTransactions whole = new WholeTransactions(this, new HeldMemory(MEMORY_RECORDS * 1_000));
-        final Set<Group> torn = new HashSet<>();
+        final Set<SourceBatch> torn = new HashSet<>();
         final Random random;
         final String seed;
         long number;
@@ -121,7 +121,7 @@ class WholeTransactionsTest {
                 Log log = logs.get(record.partition());
                 check(!log.paused && record.offset() == log.nextOffset(), "each record comes once, in order");
                 log.delivered = (int) record.offset() + 1;
-                Group group = Group.of(record);
+                SourceBatch group = SourceBatch.of(record);
                 if (group != null) {
                     highest.merge(group.mirror(), group.number(), Math::max);
                 }
@@ -130,7 +130,7 @@ class WholeTransactionsTest {
                 int next = log.nextOffset();
                 long held = whole.firstHeld(log.name);
                 check((held < 0 ? log.position : held) <= next, "no commit passes a held record");
-                Group left = next < log.records.size() ? Group.of(log.records.get(next)) : null;
+                SourceBatch left = next < log.records.size() ? SourceBatch.of(log.records.get(next)) : null;
                 if (left != null && left.number() <= highest.getOrDefault(left.mirror(), Long.MIN_VALUE)) {
                     torn.add(left);
                 }
@@ -250,7 +250,7 @@ class WholeTransactionsTest {
         World world = new World(1);
         world.commit("a", MEMORY_RECORDS - 10);
         world.commit("a", 10 * MEMORY_RECORDS);
-        Group large = new Group("a", world.number);
+        SourceBatch large = new SourceBatch("a", world.number);
         world.commit("a", MEMORY_RECORDS - 10);
 
         world.drain(7);

@@ -11,14 +11,14 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Names the records that a target applies together: whole transactions of a mirror's source, or one commit of a query with row ids. */
-record Group(String mirror, long number) {
+record SourceBatch(String mirror, long number) {
 
     /** Returns null for a record without a valid number. */
-    static @Nullable Group of(ConsumerRecord<?, ?> record) {
+    static @Nullable SourceBatch of(ConsumerRecord<?, ?> record) {
         String number = text(record, Mirror.TRANSACTION);
         String mirror = number == null ? null : writerOf(record);
         try {
-            return mirror == null ? null : new Group(mirror, Long.parseLong(number));
+            return mirror == null ? null : new SourceBatch(mirror, Long.parseLong(number));
         } catch (NumberFormatException e) {
             return null; // Any producer can write these headers.
         }
