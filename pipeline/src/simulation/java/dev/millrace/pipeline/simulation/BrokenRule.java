@@ -28,7 +28,7 @@ enum BrokenRule {
             "deletes.next();"),
     ENDS_ROUND_EARLY(
             WHOLE_STATES, "streams.runtime.StepDriver", "!tasks.haveReached(requireNonNull(round).ends()) ||", ""),
-    COMMITS_EACH_CHUNK(WHOLE_STATES, "connector.jdbc.sink.write.StepWriter", "void send() {", """
+    COMMITS_EACH_BUFFER(WHOLE_STATES, "connector.jdbc.sink.write.StepWriter", "void send() {", """
             void send() {
                 sendPart();
                 await();

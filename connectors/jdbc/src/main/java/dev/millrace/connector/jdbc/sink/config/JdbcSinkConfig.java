@@ -38,11 +38,11 @@ import org.apache.kafka.connect.sink.SinkTask;
 public final class JdbcSinkConfig {
     private static final int COLUMN_STORE_ROWS = 50_000;
 
-    /** Larger chunks save the database little, and each collection of the young generation copies their rows. */
-    public static final int CHUNK_ROWS_MAX = 6_000;
+    /** Larger buffers save the database little, and each collection of the young generation copies their rows. */
+    public static final int BUFFER_ROWS_MAX = 6_000;
 
     /** Rows in columns are few objects, so more of them can share the cost of a request. */
-    private static final int CHUNK_COLUMNAR_ROWS_MAX = 16_000;
+    private static final int BUFFER_COLUMNAR_ROWS_MAX = 16_000;
 
     private final AbstractConfig settings;
     private final String connector;
@@ -208,9 +208,9 @@ public final class JdbcSinkConfig {
     }
 
     /** Returns the most rows that are gathered for a transaction. */
-    public int chunkRowsMax(boolean areColumnar) {
+    public int bufferRowsMax(boolean areColumnar) {
         return batchRows(
-                areColumnar && dialect().types().keepsPlainValues() ? CHUNK_COLUMNAR_ROWS_MAX : CHUNK_ROWS_MAX);
+                areColumnar && dialect().types().keepsPlainValues() ? BUFFER_COLUMNAR_ROWS_MAX : BUFFER_ROWS_MAX);
     }
 
     private int batchRows(int usual) {

@@ -172,7 +172,7 @@ final class BatchSteps {
         List<Item> later = new ArrayList<>();
         waiting.whileUnchanged(() -> items.forEach(item -> (mustWait(item, allWait) ? later : now).add(item)));
         Partitions.Move move = parts.partitions().move(Item.records(now), Item.records(later));
-        Refusal refusal = parts.checkingTables(() -> writer.commit(move, Chunk.of(items), Item.rows(now), false));
+        Refusal refusal = parts.checkingTables(() -> writer.commit(move, WriteBuffer.of(items), Item.rows(now), false));
         if (refusal == null) {
             later.forEach(item ->
                     waiting.add(Progress.partition(item.record()), item.record(), Objects.requireNonNull(item.row())));

@@ -91,7 +91,7 @@ final class OrderedStep {
     private Phase phase = Phase.PREPARING;
     private int rank = -1;
     private int futileRounds;
-    private int chunksOfPass;
+    private int buffersOfPass;
 
     /** Whether some changes are right only if no row is set aside, and whether one was. The next attempt leaves that row out. */
     private boolean needsAllRows;
@@ -160,11 +160,11 @@ final class OrderedStep {
                         && record.headers().lastWithName(Mirror.ROW) == null);
     }
 
-    /** Takes a chunk, and returns whether the step is ready for its commit. */
-    boolean write(List<Item> chunk) {
-        boolean fitsMemory = step.isLastBatch() && chunksOfPass == 0;
-        chunksOfPass = step.isLastBatch() ? 0 : chunksOfPass + 1;
-        List<Item> remaining = writeRound(chunk);
+    /** Takes a buffer, and returns whether the step is ready for its commit. */
+    boolean write(List<Item> items) {
+        boolean fitsMemory = step.isLastBatch() && buffersOfPass == 0;
+        buffersOfPass = step.isLastBatch() ? 0 : buffersOfPass + 1;
+        List<Item> remaining = writeRound(items);
         if (fitsMemory) {
             while (nextRound()) {
                 remaining = writeRound(phase == Phase.WRITING ? remaining : itemsOf(Item.records(remaining)));

@@ -55,7 +55,7 @@ public final class PutSteps {
         // A small batch between large ones is the rest of a fetch.
         int size = batches.isEmpty() ? Math.min(lastSize, batch.size()) : Math.max(lastSize, batch.size());
         lastSize = batch.size();
-        Chunk rows = hasFailed || batch.isEmpty() || size < LOAD_RECORDS ? null : chunkOf(batch);
+        WriteBuffer rows = hasFailed || batch.isEmpty() || size < LOAD_RECORDS ? null : bufferOf(batch);
         if (rows != null && !writer.hasRoomFor(rows)) {
             attempt(this::startCommit);
         }
@@ -73,9 +73,10 @@ public final class PutSteps {
     }
 
     /** Returns null if a record needs the care of {@link BatchSteps}, which then meets the same failure. */
-    private @Nullable Chunk chunkOf(List<SinkRecord> batch) {
+    private @Nullable WriteBuffer bufferOf(List<SinkRecord> batch) {
         try {
-            Chunk rows = parts.partitions().continueWith(batch) ? parts.rows().chunkOf(batch, false) : null;
+            WriteBuffer rows =
+                    parts.partitions().continueWith(batch) ? parts.rows().bufferOf(batch, false) : null;
             return rows != null && rows.hasDeletes() && parts.cascades().needsCheck(rows.items()) ? null : rows;
         } catch (RowException | AlterationException | TablesChangedException | ConnectException | JdbiException e) {
             return null;

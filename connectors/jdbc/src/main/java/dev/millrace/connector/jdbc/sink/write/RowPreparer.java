@@ -84,7 +84,7 @@ public final class RowPreparer {
      * @throws RowException for the first record that makes no row
      * @throws AlterationException for the first record that needs its table altered
      */
-    Chunk chunkOf(List<SinkRecord> records, boolean isAtPosition) throws RowException {
+    WriteBuffer bufferOf(List<SinkRecord> records, boolean isAtPosition) throws RowException {
         List<Item> items = new ArrayList<>();
         begin(records);
         try {
@@ -96,10 +96,10 @@ public final class RowPreparer {
                         && records instanceof ColumnarSinkRecords columns
                         && !replacement.mayAbsorb(record.originalTopic())
                         && rows.makeAll(columns, record) instanceof RowBlock block) {
-                    return Chunk.of(columns, block);
+                    return WriteBuffer.of(columns, block);
                 }
             }
-            return Chunk.of(items);
+            return WriteBuffer.of(items);
         } finally {
             end();
         }

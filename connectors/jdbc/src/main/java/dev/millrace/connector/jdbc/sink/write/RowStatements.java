@@ -87,7 +87,7 @@ final class RowStatements {
         if (!(changes instanceof ColumnarRows columns)) {
             sendInOrder(statements, changes, plain);
         } else if (!sendColumns(statements, columns, plain)) {
-            int partRows = Math.max(batchSize, JdbcSinkConfig.CHUNK_ROWS_MAX);
+            int partRows = Math.max(batchSize, JdbcSinkConfig.BUFFER_ROWS_MAX);
             for (int from = 0; from < columns.size(); from += partRows) {
                 sendInOrder(
                         statements, columns.toObjects(from, from + Math.min(partRows, columns.size() - from)), plain);

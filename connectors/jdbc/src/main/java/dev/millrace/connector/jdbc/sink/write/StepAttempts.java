@@ -115,7 +115,7 @@ public final class StepAttempts {
         if (writer.isEmpty() && isAtPosition()) {
             beforeFirstRows(current, batch);
         }
-        Chunk rows = chunkOf(batch);
+        WriteBuffer rows = bufferOf(batch);
         if (!writer.hasRoomFor(rows)) {
             writer.send();
         }
@@ -141,16 +141,16 @@ public final class StepAttempts {
         }
     }
 
-    private Chunk chunkOf(List<SinkRecord> batch) {
+    private WriteBuffer bufferOf(List<SinkRecord> batch) {
         List<SinkRecord> fresh = parts.partitions().continueWith(batch) ? batch : fresh(batch);
         try {
-            return parts.rows().chunkOf(fresh, isAtPosition());
+            return parts.rows().bufferOf(fresh, isAtPosition());
         } catch (RowException | AlterationException e) {
             if (!writer.isEmpty()) { // These rows are made for their tables as they are now.
                 writer.send();
                 writer.await();
             }
-            return Chunk.of(parts.rows().prepare(fresh, isAtPosition(), this::alterNewTable, (record, error) -> {
+            return WriteBuffer.of(parts.rows().prepare(fresh, isAtPosition(), this::alterNewTable, (record, error) -> {
                 throw new GivenUpException("a record makes no row", false);
             }));
         }
@@ -185,9 +185,9 @@ public final class StepAttempts {
         return fresh;
     }
 
-    /** Takes a batch of a later attempt, and returns whether all rows are sent. Large chunks save passes, so only the memory limits them. */
+    /** Takes a batch of a later attempt, and returns whether all rows are sent. Large buffers save passes, so only the memory limits them. */
     private boolean order(OrderedStep attempt, SinkStep current, List<SinkRecord> batch) {
-        writer.add(Chunk.of(attempt.itemsOf(batch)));
+        writer.add(WriteBuffer.of(attempt.itemsOf(batch)));
         return (writer.isMemoryFull() || current.isLastBatch())
                 && attempt.write(writer.take().items());
     }

@@ -14,16 +14,16 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes steps. A step is one transaction that has rows, and the offsets of their records. The writer streams: it gathers rows in a {@link Chunk}
- * while the database works on the chunk before. So a refusal shows at a later call, as a {@link GivenUpException}, and the caller then calls
+ * Writes steps. A step is one transaction that has rows, and the offsets of their records. The writer streams: it gathers rows in a {@link WriteBuffer}
+ * while the database works on the buffer before. So a refusal shows at a later call, as a {@link GivenUpException}, and the caller then calls
  * {@link #rollBack}. Task's thread only.
  */
 public final class StepWriter {
 
-    /** Leaves room for the chunk in the database and the next one, and for a batch beyond the limit in each. */
-    private static final int CHUNKS_PER_MEMORY = 3;
+    /** Leaves room for the buffer in the database and the next one, and for a batch beyond the limit in each. */
+    private static final int BUFFERS_PER_MEMORY = 3;
 
-    /** The memory of the chunks of all tasks of this worker. Beyond the limit, they gather nothing. */
+    /** The memory of the buffers of all tasks of this worker. Beyond the limit, they gather nothing. */
     private static final AtomicLong HELD_BYTES = new AtomicLong();
 
     private final SinkParts parts;
@@ -32,7 +32,7 @@ public final class StepWriter {
     private final @Nullable Histories histories;
     private final long heldBytesMax;
 
-    private Chunk chunk = new Chunk();
+    private WriteBuffer buffer = new WriteBuffer();
 
     /** Waits for the work that the database has got last; null if that is done. */
     private @Nullable Runnable running;
@@ -54,22 +54,22 @@ public final class StepWriter {
 
     /** Returns whether the present step has neither rows nor a transaction. */
     boolean isEmpty() {
-        return transaction == null && chunk.isEmpty();
+        return transaction == null && buffer.isEmpty();
     }
 
-    boolean hasRoomFor(Chunk next) {
-        return chunk.isEmpty() || chunk.size() + next.size() <= config.chunkRowsMax(chunk.staysColumnarWith(next));
+    boolean hasRoomFor(WriteBuffer next) {
+        return buffer.isEmpty() || buffer.size() + next.size() <= config.bufferRowsMax(buffer.staysColumnarWith(next));
     }
 
-    void add(Chunk next) {
-        chunk.add(next);
+    void add(WriteBuffer next) {
+        buffer.add(next);
         HELD_BYTES.addAndGet(next.heapBytes());
     }
 
     /** Returns whether the gathered rows should be sent. */
     boolean isFull() {
-        return chunk.size() >= config.chunkRowsMax(chunk.isColumnar())
-                || chunk.heapBytes() >= heldBytesMax / CHUNKS_PER_MEMORY
+        return buffer.size() >= config.bufferRowsMax(buffer.isColumnar())
+                || buffer.heapBytes() >= heldBytesMax / BUFFERS_PER_MEMORY
                 || isMemoryFull();
     }
 
@@ -78,16 +78,16 @@ public final class StepWriter {
     }
 
     /** Removes the gathered rows. */
-    Chunk take() {
-        Chunk taken = chunk;
-        chunk = new Chunk();
+    WriteBuffer take() {
+        WriteBuffer taken = buffer;
+        buffer = new WriteBuffer();
         HELD_BYTES.addAndGet(-taken.heapBytes());
         return taken;
     }
 
     /** Sends the gathered rows as a part of the step, whose transaction stays open. */
     void send() {
-        Chunk taken = take();
+        WriteBuffer taken = take();
         List<SinkRow> rows = taken.rows(parts.net());
         requireOrder(taken.hasDeletes() && rows.stream().anyMatch(this::mayDeleteTooEarly));
         start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
@@ -108,14 +108,15 @@ public final class StepWriter {
 
     /** Starts to commit the gathered rows as a whole step. The next step can be gathered meanwhile. */
     void startCommit(Runnable onCommitted) {
-        Chunk taken = take();
+        WriteBuffer taken = take();
         start(taken, taken.rows(parts.net()), parts.database()::startTransaction, move -> {
             move.committed();
             onCommitted.run();
         });
     }
 
-    private void start(Chunk taken, List<SinkRow> rows, Transactions.Scope scope, Consumer<Partitions.Move> onDone) {
+    private void start(
+            WriteBuffer taken, List<SinkRow> rows, Transactions.Scope scope, Consumer<Partitions.Move> onDone) {
         await();
         Partitions.Move move = taken.moveIn(parts.partitions());
         BooleanSupplier isAccepted = parts.transactions().start(move.storeWith(taken::addKeysTo), rows, scope);
@@ -156,7 +157,7 @@ public final class StepWriter {
 
     /** Sends the last rows of a step. If those are all that the step has to do, the same request commits them. */
     void sendLast() {
-        Chunk taken = take();
+        WriteBuffer taken = take();
         List<SinkRow> rows = taken.rows(parts.net());
         requireOrder(taken.hasDeletes() && parts.net().cascadesBeforeWrite(rows));
         if (transaction != null || replacement.isActive() || (histories != null && histories.renews())) {
@@ -170,11 +171,11 @@ public final class StepWriter {
     /**
      * Commits a whole step in one request, and returns null unless the database refuses a row.
      *
-     * @param rows the rows of the chunk that are written now, in their order
+     * @param rows the rows of the buffer that are written now, in their order
      * @param defers whether deferrable keys are checked at the end
      */
     @Nullable
-    Refusal commit(Partitions.Move move, Chunk all, List<SinkRow> rows, boolean defers) {
+    Refusal commit(Partitions.Move move, WriteBuffer all, List<SinkRow> rows, boolean defers) {
         Refusal refusal = parts.transactions().write(move.storeWith(all::addKeysTo), rows, defers);
         if (refusal == null) {
             move.committed();

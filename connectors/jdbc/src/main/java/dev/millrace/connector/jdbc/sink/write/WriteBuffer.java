@@ -13,7 +13,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The records and rows that are gathered to be sent together, singly or in blocks. Task's thread only. */
-final class Chunk {
+final class WriteBuffer {
 
     private sealed interface Part {
         List<SinkRecord> records();
@@ -32,33 +32,33 @@ final class Chunk {
     /** The first block, while all parts are blocks with its target and action. */
     private @Nullable RowBlock model;
 
-    static Chunk of(List<Item> items) {
-        var chunk = new Chunk();
+    static WriteBuffer of(List<Item> items) {
+        var buffer = new WriteBuffer();
         List<SinkRecord> records = new ArrayList<>(items.size());
         for (Item item : items) {
             SinkRow row = item.row();
             records.add(item.record());
-            chunk.heapBytes += row == null ? SinkRow.RECORD_BYTES : row.heapBytes();
-            chunk.hasDeletes |= row != null && row.action() == SinkRow.Action.DELETE;
+            buffer.heapBytes += row == null ? SinkRow.RECORD_BYTES : row.heapBytes();
+            buffer.hasDeletes |= row != null && row.action() == SinkRow.Action.DELETE;
         }
         if (!items.isEmpty()) {
-            chunk.parts.add(new Singles(records, items));
+            buffer.parts.add(new Singles(records, items));
         }
 
-        chunk.size = items.size();
-        return chunk;
+        buffer.size = items.size();
+        return buffer;
     }
 
-    static Chunk of(ColumnarSinkRecords records, RowBlock rows) {
-        var chunk = new Chunk();
-        chunk.parts.add(new Block(records, rows));
-        chunk.size = rows.size();
-        chunk.model = rows;
-        chunk.heapBytes = rows.heapBytes();
-        return chunk;
+    static WriteBuffer of(ColumnarSinkRecords records, RowBlock rows) {
+        var buffer = new WriteBuffer();
+        buffer.parts.add(new Block(records, rows));
+        buffer.size = rows.size();
+        buffer.model = rows;
+        buffer.heapBytes = rows.heapBytes();
+        return buffer;
     }
 
-    void add(Chunk next) {
+    void add(WriteBuffer next) {
         model = isEmpty() ? next.model : staysColumnarWith(next) ? model : null;
         parts.addAll(next.parts);
         size += next.size;
@@ -80,7 +80,7 @@ final class Chunk {
     }
 
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
-    boolean staysColumnarWith(Chunk next) {
+    boolean staysColumnarWith(WriteBuffer next) {
         return model != null
                 && (next.isEmpty()
                         || (next.model != null
@@ -96,7 +96,7 @@ final class Chunk {
         return hasDeletes;
     }
 
-    /** Returns the items of a chunk without blocks. */
+    /** Returns the items of a buffer without blocks. */
     List<Item> items() {
         List<Item> items = new ArrayList<>(size);
         parts.forEach(part -> items.addAll(((Singles) part).items()));
