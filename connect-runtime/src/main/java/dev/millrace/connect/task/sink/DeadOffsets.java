@@ -55,7 +55,7 @@ final class DeadOffsets {
         return ranges.computeIfAbsent(partition, first -> new TreeMap<>());
     }
 
-    boolean hasLetter(TopicPartition partition, ConsumerRecord<byte[], byte[]> record) {
+    boolean isDeadLetter(TopicPartition partition, ConsumerRecord<byte[], byte[]> record) {
         NavigableMap<Long, Range> known = ranges.get(partition);
         Map.Entry<Long, Range> range = known == null ? null : known.floorEntry(record.offset());
         return range != null
@@ -64,7 +64,7 @@ final class DeadOffsets {
     }
 
     /** Returns whether a record at or after an offset may have a letter. */
-    boolean hasLetterFrom(TopicPartition partition, long offset) {
+    boolean hasDeadLetterFrom(TopicPartition partition, long offset) {
         NavigableMap<Long, Range> known = ranges.get(partition);
         return known != null && !known.isEmpty() && known.lastEntry().getValue().last() >= offset;
     }

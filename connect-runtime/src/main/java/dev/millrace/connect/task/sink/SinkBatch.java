@@ -73,7 +73,7 @@ final class SinkBatch {
                 && takesColumns()
                 && !corrections.hasFound()
                 && !partition.topic().equals(settings.recovery().replayTopic())
-                && !dead.hasLetterFrom(partition, consumed.offset(0));
+                && !dead.hasDeadLetterFrom(partition, consumed.offset(0));
         ColumnarSinkRecords rows = isPlain ? toRows(consumed) : null;
         if (rows != null) {
             topicsInUse.add(partition.topic());
@@ -101,7 +101,7 @@ final class SinkBatch {
         PartitionLedger ledger = settings.counters().ledger().of(partition);
         for (ConsumerRecord<byte[], byte[]> position : consumed) {
             boolean first = ledger.onRead(position.offset());
-            if (dead.hasLetter(partition, position)) {
+            if (dead.isDeadLetter(partition, position)) {
                 deletes.onSetAside(partition, position);
                 ledger.onSetAside(position.offset());
             } else if (((replay && outdated.contains(position.offset()))

@@ -51,7 +51,7 @@ class SinkOffsetsTest {
 
         var afterRestart = new DeadOffsets();
         afterRestart.restore(NUMBERS, consumer.committed.get(NUMBERS));
-        assertThat(afterRestart.hasLetter(NUMBERS, BAD)).isTrue();
+        assertThat(afterRestart.isDeadLetter(NUMBERS, BAD)).isTrue();
     }
 
     @Test
