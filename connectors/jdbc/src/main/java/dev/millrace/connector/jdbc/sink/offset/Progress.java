@@ -38,7 +38,7 @@ public final class Progress {
         STALE
     }
 
-    private static final class Position {
+    private static final class PartitionState {
         @Nullable
         StoredOffset stored;
 
@@ -101,7 +101,7 @@ public final class Progress {
     }
 
     private final boolean startsAtBeginning;
-    private final Map<TopicPartition, Position> positions = new HashMap<>();
+    private final Map<TopicPartition, PartitionState> states = new HashMap<>();
 
     /** @param startsAtBeginning whether a partition without a stored offset is read from its beginning, not from the worker's offset */
     Progress(boolean startsAtBeginning) {
@@ -120,39 +120,39 @@ public final class Progress {
     /** Returns the offset to read from; null for the worker's. */
     @Nullable
     Long open(TopicPartition partition, SinkOffsets.Stored stored, @Nullable String topicId) {
-        Position position = new Position();
-        position.topicId = topicId;
-        positions.put(partition, position);
-        position.stored = stored.offset();
-        position.unread = new TreeSet<>(stored.waiting());
-        if (position.stored == null && !startsAtBeginning) {
+        PartitionState state = new PartitionState();
+        state.topicId = topicId;
+        states.put(partition, state);
+        state.stored = stored.offset();
+        state.unread = new TreeSet<>(stored.waiting());
+        if (state.stored == null && !startsAtBeginning) {
             return null;
         }
-        position.start = 0;
-        position.otherTable = stored.otherTable();
-        return position.otherTable == null || position.hasOffsetOfOtherTopic() ? position.readFrom() : null;
+        state.start = 0;
+        state.otherTable = stored.otherTable();
+        return state.otherTable == null || state.hasOffsetOfOtherTopic() ? state.readFrom() : null;
     }
 
     void close(TopicPartition partition) {
-        positions.remove(partition);
+        states.remove(partition);
     }
 
     Set<TopicPartition> partitions() {
-        return Set.copyOf(positions.keySet());
+        return Set.copyOf(states.keySet());
     }
 
     @Nullable
     StoredOffset stored(TopicPartition partition) {
-        return position(partition).stored;
+        return state(partition).stored;
     }
 
     @Nullable
     String topicId(TopicPartition partition) {
-        return position(partition).topicId;
+        return state(partition).topicId;
     }
 
     boolean hasOffsetOfOtherTopic(TopicPartition partition) {
-        return position(partition).hasOffsetOfOtherTopic();
+        return state(partition).hasOffsetOfOtherTopic();
     }
 
     /** Separates the records that their stored offsets have passed, which were left waiting, from the others. */
@@ -170,8 +170,8 @@ public final class Progress {
 
     /** Notes a committed transaction. */
     void moved(Map<TopicPartition, StoredOffset> to, List<SinkRecord> beforeStored) {
-        to.forEach((partition, stored) -> position(partition).stored = stored);
-        beforeStored.forEach(record -> position(partition(record)).unread.remove(record.originalKafkaOffset()));
+        to.forEach((partition, stored) -> state(partition).stored = stored);
+        beforeStored.forEach(record -> state(partition(record)).unread.remove(record.originalKafkaOffset()));
     }
 
     /** Returns whether the database has lost commits of a partition. */
@@ -186,18 +186,18 @@ public final class Progress {
      * @param waiting the offsets of the task's waiting rows
      */
     boolean reload(TopicPartition partition, SinkOffsets.Stored stored, Set<Long> waiting) {
-        Position position = position(partition);
-        Set<Long> unwritten = new TreeSet<>(position.unread);
+        PartitionState state = state(partition);
+        Set<Long> unwritten = new TreeSet<>(state.unread);
         unwritten.addAll(waiting);
         boolean rewinds = hasGoneBack(partition, stored) || !unwritten.equals(stored.waiting());
-        position.stored = stored.offset();
+        state.stored = stored.offset();
         if (rewinds) {
-            position.unread = new TreeSet<>(stored.waiting());
-            position.reading = Reading.REWINDING;
-            position.resumeAt = position.readFrom();
-            position.accepted = 0;
-            position.begun = false;
-            position.verified = false;
+            state.unread = new TreeSet<>(stored.waiting());
+            state.reading = Reading.REWINDING;
+            state.resumeAt = state.readFrom();
+            state.accepted = 0;
+            state.begun = false;
+            state.verified = false;
         }
         return rewinds;
     }
@@ -210,38 +210,34 @@ public final class Progress {
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
         TopicPartition partition = null;
-        Position position = null;
+        PartitionState state = null;
         for (SinkRecord record : records) {
-            if (partition == null || position == null || !isIn(partition, record)) {
+            if (partition == null || state == null || !isIn(partition, record)) {
                 partition = partition(record);
-                position = position(partition);
+                state = state(partition);
             }
             long offset = record.originalKafkaOffset();
-            if (position.reading == Reading.NORMAL && full.contains(partition)) {
-                position.reading = Reading.SKIMMING;
-                position.resumeAt = offset;
-                position.accepted = Math.min(position.accepted, offset);
-                position.skipTo = position.seen > offset ? position.seen : NONE;
+            if (state.reading == Reading.NORMAL && full.contains(partition)) {
+                state.reading = Reading.SKIMMING;
+                state.resumeAt = offset;
+                state.accepted = Math.min(state.accepted, offset);
+                state.skipTo = state.seen > offset ? state.seen : NONE;
             }
-            position.seen = Math.max(position.seen, offset + 1);
-            StaleOffset.Cause cause = position.reading == Reading.NORMAL ? staleness(record, position) : null;
+            state.seen = Math.max(state.seen, offset + 1);
+            StaleOffset.Cause cause = state.reading == Reading.NORMAL ? staleness(record, state) : null;
             if (cause != null) {
-                position.reading = Reading.STALE;
-                position.stale = new StaleOffset(
-                        cause,
-                        Objects.requireNonNull(position.stored),
-                        record,
-                        position.otherTable,
-                        !position.unread.isEmpty());
+                state.reading = Reading.STALE;
+                state.stale = new StaleOffset(
+                        cause, Objects.requireNonNull(state.stored), record, state.otherTable, !state.unread.isEmpty());
             }
-            if (position.reading != Reading.NORMAL) {
+            if (state.reading != Reading.NORMAL) {
                 continue;
             }
-            position.start = position.start == NONE ? offset : position.start;
-            position.resumeAt = NONE;
-            position.accepted = offset + 1;
-            position.otherTable = null;
-            if (!position.isWritten(offset)) {
+            state.start = state.start == NONE ? offset : state.start;
+            state.resumeAt = NONE;
+            state.accepted = offset + 1;
+            state.otherTable = null;
+            if (!state.isWritten(offset)) {
                 fresh.add(record);
             }
         }
@@ -256,16 +252,16 @@ public final class Progress {
      */
     boolean continueWith(List<SinkRecord> records, boolean needsStored) {
         TopicPartition partition = null;
-        Position position = null;
+        PartitionState state = null;
         for (SinkRecord record : records) {
-            if (partition == null || position == null || !isIn(partition, record)) {
+            if (partition == null || state == null || !isIn(partition, record)) {
                 partition = partition(record);
-                position = position(partition);
+                state = state(partition);
             }
-            if (!position.continuesAt(record.originalKafkaOffset(), needsStored)) {
+            if (!state.continuesAt(record.originalKafkaOffset(), needsStored)) {
                 return false;
             }
-            position.accepted = record.originalKafkaOffset() + 1;
+            state.accepted = record.originalKafkaOffset() + 1;
         }
         return true;
     }
@@ -274,26 +270,26 @@ public final class Progress {
      * Returns why the record shows that the stored offset is stale, or null. A record after the stored offset proves nothing, since compaction may
      * have removed the one before.
      */
-    private static StaleOffset.@Nullable Cause staleness(SinkRecord record, Position position) {
-        StoredOffset stored = position.stored;
+    private static StaleOffset.@Nullable Cause staleness(SinkRecord record, PartitionState state) {
+        StoredOffset stored = state.stored;
         long offset = record.originalKafkaOffset();
-        if (position.verified) {
+        if (state.verified) {
             return null;
         }
-        if (position.hasOffsetOfOtherTopic()) {
+        if (state.hasOffsetOfOtherTopic()) {
             return StaleOffset.Cause.OTHER_TOPIC;
         }
-        if (position.otherTable != null && position.isWritten(offset)) {
+        if (state.otherTable != null && state.isWritten(offset)) {
             return StaleOffset.Cause.OTHER_TABLE;
         }
-        boolean isFirst = !position.begun;
-        position.begun = true;
-        position.verified = stored == null || offset >= stored.next() - 1;
+        boolean isFirst = !state.begun;
+        state.begun = true;
+        state.verified = stored == null || offset >= stored.next() - 1;
         if (stored == null) {
             return null;
         }
-        boolean hasSameId = stored.topicId() != null && position.topicId != null;
-        if (isFirst && offset < position.readFrom()) {
+        boolean hasSameId = stored.topicId() != null && state.topicId != null;
+        if (isFirst && offset < state.readFrom()) {
             return hasSameId ? StaleOffset.Cause.LOST_RECORDS : StaleOffset.Cause.SHORTER_TOPIC;
         }
         if (offset == stored.next() - 1 && !Objects.equals(record.timestamp(), stored.timestamp())) {
@@ -304,25 +300,25 @@ public final class Progress {
 
     /** Returns whether a partition's records are simply written in their order. */
     boolean isRegular(TopicPartition partition) {
-        return position(partition).reading == Reading.NORMAL
-                && position(partition).unread.isEmpty();
+        return state(partition).reading == Reading.NORMAL
+                && state(partition).unread.isEmpty();
     }
 
     void setStored(TopicPartition partition, @Nullable StoredOffset stored) {
-        position(partition).stored = stored;
+        state(partition).stored = stored;
     }
 
     List<StaleOffset> staleOffsets() {
-        return positions.values().stream()
-                .filter(position -> position.reading == Reading.STALE)
-                .map(position -> Objects.requireNonNull(position.stale))
+        return states.values().stream()
+                .filter(state -> state.reading == Reading.STALE)
+                .map(state -> Objects.requireNonNull(state.stale))
                 .toList();
     }
 
     /** Returns the offsets of waiting records that the topic has lost. A caller that has noted this may clear the set. */
     SortedSet<Long> vanished(TopicPartition partition) {
-        Position position = position(partition);
-        return position.unread.headSet(position.accepted);
+        PartitionState state = state(partition);
+        return state.unread.headSet(state.accepted);
     }
 
     /**
@@ -332,23 +328,23 @@ public final class Progress {
      */
     Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> full) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
-        positions.forEach((partition, position) -> {
-            if (position.reading == Reading.REWINDING
-                    || (position.reading == Reading.SKIMMING && !full.contains(partition))) {
-                position.reading = Reading.NORMAL;
-                seeks.put(partition, position.resumeAt);
-            } else if (position.reading == Reading.SKIMMING && position.skipTo != NONE) {
-                seeks.put(partition, position.seen);
+        states.forEach((partition, state) -> {
+            if (state.reading == Reading.REWINDING
+                    || (state.reading == Reading.SKIMMING && !full.contains(partition))) {
+                state.reading = Reading.NORMAL;
+                seeks.put(partition, state.resumeAt);
+            } else if (state.reading == Reading.SKIMMING && state.skipTo != NONE) {
+                seeks.put(partition, state.seen);
             }
-            position.skipTo = NONE;
+            state.skipTo = NONE;
         });
         return seeks;
     }
 
     /** Returns the first offset that was delivered and dropped, or the highest long. */
     long firstDropped(TopicPartition partition) {
-        Position position = positions.get(partition);
-        return position == null || position.resumeAt == NONE ? Long.MAX_VALUE : position.resumeAt;
+        PartitionState state = states.get(partition);
+        return state == null || state.resumeAt == NONE ? Long.MAX_VALUE : state.resumeAt;
     }
 
     /** Returns the stored offsets after these records. */
@@ -370,7 +366,7 @@ public final class Progress {
         return after;
     }
 
-    private Position position(TopicPartition partition) {
-        return positions.computeIfAbsent(partition, absent -> new Position());
+    private PartitionState state(TopicPartition partition) {
+        return states.computeIfAbsent(partition, absent -> new PartitionState());
     }
 }
