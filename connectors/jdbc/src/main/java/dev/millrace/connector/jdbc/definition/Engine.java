@@ -430,7 +430,7 @@ public abstract class Engine {
     }
 
     /**
-     * Gives tables the columns, keys and rows of their shadows, and keeps their indexes, grants, triggers and views. Readers must see each table as
+     * Gives tables the columns, keys and rows of their staging tables, and keeps their indexes, grants, triggers and views. Readers must see each table as
      * before or as after. It can be repeated.
      */
     public void refill(Handle handle, List<Refill> refills) throws SQLException {
@@ -440,8 +440,8 @@ public abstract class Engine {
         }
     }
 
-    /** Returns a statement that keeps a new shadow from the database's subscribers, which lack that table. */
-    public Optional<String> unpublishing(TableName shadow) {
+    /** Returns a statement that keeps a new staging table from the database's subscribers, which lack that table. */
+    public Optional<String> unpublishing(TableName staging) {
         return Optional.empty();
     }
 

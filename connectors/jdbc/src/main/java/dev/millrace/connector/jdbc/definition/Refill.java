@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A table that takes the columns, key and rows of its shadow. The columns that the user has added or changed stay as they are.
+ * A table that takes the columns, key and rows of its staging table. The columns that the user has added or changed stay as they are.
  *
  * @param made the table's columns that are as the sink has made them
- * @param keptRequired the table's columns that stay NOT NULL, although the shadow's allow null
+ * @param keptRequired the table's columns that stay NOT NULL, although the staging table's allow null
  * @param keyIndexes the table's indexes that stand for its old key
- * @param key the shadow's primary key
+ * @param key the staging table's primary key
  */
 public record Refill(
         TableName table,
@@ -22,7 +22,7 @@ public record Refill(
         Set<String> made,
         Set<String> keptRequired,
         List<String> keyIndexes,
-        TableName shadow,
+        TableName staging,
         Map<String, TableColumn> wanted,
         List<String> key) {
     public List<String> names() {
@@ -54,9 +54,9 @@ public record Refill(
         return !oldKey().equals(Set.copyOf(key));
     }
 
-    /** Returns the statement that copies the shadow's rows into a table. */
+    /** Returns the statement that copies the staging table's rows into a table. */
     public String copy(Dialect dialect, TableName into, String overriding) {
         return "INSERT INTO %s (%s) %s SELECT %2$s FROM %s"
-                .formatted(dialect.quote(into), dialect.list(names()), overriding, dialect.quote(shadow));
+                .formatted(dialect.quote(into), dialect.list(names()), overriding, dialect.quote(staging));
     }
 }

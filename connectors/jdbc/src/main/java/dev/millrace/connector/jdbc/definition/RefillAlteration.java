@@ -8,7 +8,7 @@ import dev.millrace.rows.table.Constraint;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** Empties a table, and alters it to be like its shadow, in standard SQL. The statements that a view may refuse come before the rows go. */
+/** Empties a table, and alters it to be like its staging table, in standard SQL. The statements that a view may refuse come before the rows go. */
 public record RefillAlteration(Engine engine, Handle handle, Refill refill) {
     /**
      * @param emptying precedes the table's name
@@ -18,7 +18,7 @@ public record RefillAlteration(Engine engine, Handle handle, Refill refill) {
         Dialect dialect = engine.dialect();
         TableName table = refill.table();
         List<ColumnDefinition> columns =
-                engine.read(handle, refill.shadow(), new Omissions()).columns();
+                engine.read(handle, refill.staging(), new Omissions()).columns();
         Found old = engine.read(handle, table, new Omissions());
         dropKey(old);
         for (ColumnDefinition column : columns) {

@@ -60,8 +60,8 @@ public abstract class ScriptedEngine extends Engine {
     /** The indexes of dropped columns go. */
     private void recreate(Handle handle, Refill refill) {
         List<String> old = script(handle, refill.table());
-        String shadow = script(handle, refill.shadow()).get(0);
-        List<String> items = new ArrayList<>(SqlTokens.items(lists(shadow).get(0), syntax));
+        String staging = script(handle, refill.staging()).get(0);
+        List<String> items = new ArrayList<>(SqlTokens.items(lists(staging).get(0), syntax));
         items.replaceAll(item -> refill.keptRequired().contains(nameOf(item)) ? item + " NOT NULL" : item);
         List<String> ofUser = SqlTokens.items(lists(old.get(0)).get(0), syntax).stream()
                 .filter(item -> {
@@ -77,7 +77,8 @@ public abstract class ScriptedEngine extends Engine {
         execute(handle, "DROP TABLE " + table);
         execute(
                 handle,
-                "CREATE TABLE " + table + " (" + String.join(", ", items) + shadow.substring(shadow.lastIndexOf(')')));
+                "CREATE TABLE " + table + " (" + String.join(", ", items)
+                        + staging.substring(staging.lastIndexOf(')')));
         for (String sql : old.subList(1, old.size())) {
             boolean isLost = !sql.startsWith("CREATE TRIGGER")
                     && (refill.keyIndexes().stream().anyMatch(sql::contains)

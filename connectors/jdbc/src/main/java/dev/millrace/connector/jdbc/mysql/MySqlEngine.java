@@ -426,9 +426,9 @@ final class MySqlEngine extends Engine {
         new RenamingRefill(this, handle).run(refills);
     }
 
-    /** Returns the definition of a shadow's column, with the comment and NOT NULL that it keeps from the table. */
+    /** Returns the definition of a staging table's column, with the comment and NOT NULL that it keeps from the table. */
     String refilled(Handle handle, Refill refill, String column) {
-        String item = shown(handle, refill.shadow(), column);
+        String item = shown(handle, refill.staging(), column);
         Map<String, String> clauses = clauses(item, SqlTokens.of(item, syntax));
         if (refill.keptRequired().contains(column)) {
             String rest = joined(clauses, "DEFAULT", "ON", "INVISIBLE", "COMMENT", "CHECK");

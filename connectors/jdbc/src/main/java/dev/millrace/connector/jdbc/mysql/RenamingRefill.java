@@ -80,11 +80,11 @@ record RenamingRefill(MySqlEngine engine, Handle handle) {
     }
 
     private static TableName copyOf(Refill refill) {
-        return TableName.in(refill.table().schema(), refill.shadow().table() + "_copy");
+        return TableName.in(refill.table().schema(), refill.staging().table() + "_copy");
     }
 
     private static TableName backupOf(Refill refill) {
-        return TableName.in(refill.table().schema(), refill.shadow().table() + "_old");
+        return TableName.in(refill.table().schema(), refill.staging().table() + "_old");
     }
 
     /** The server would drop the column, and then refuse each row. */

@@ -16,7 +16,7 @@ record TableBackup(MySqlEngine engine, Handle handle, Refill refill, TableName b
         TableName table = refill.table();
         execute("CREATE TABLE " + quote(backup) + " LIKE " + quote(table));
         execute("LOCK TABLES %s WRITE, %s WRITE, %s READ"
-                .formatted(quote(table), quote(backup), quote(refill.shadow())));
+                .formatted(quote(table), quote(backup), quote(refill.staging())));
         try {
             replaceRows(backup, table);
             execute("COMMIT");

@@ -33,7 +33,7 @@ record InPlaceRefill(PostgresEngine engine, Handle handle) {
         }
         views.restore();
         for (Refill refill : refills) {
-            if (hasRows(refill.shadow())) {
+            if (hasRows(refill.staging())) {
                 copy(refill, frozen.contains(refill));
             }
         }
@@ -41,7 +41,7 @@ record InPlaceRefill(PostgresEngine engine, Handle handle) {
 
     /** A new type or a column of a domain rewrites the table. Triggers, rules, policies and publications may pass on or refuse a DELETE. */
     private boolean needsTruncate(Refill refill) {
-        if (!hasRows(refill.table()) && !hasRows(refill.shadow())) {
+        if (!hasRows(refill.table()) && !hasRows(refill.staging())) {
             return false; // TRUNCATE refuses even an empty table if a foreign key refers to it.
         }
         String query = """
@@ -50,7 +50,7 @@ record InPlaceRefill(PostgresEngine engine, Handle handle) {
                   OR EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid WHERE attrelid = to_regclass(?) AND typtype = 'd')
                 FROM pg_class WHERE oid = to_regclass(?)""";
         return refill.made().stream().anyMatch(refill::retypes)
-                || handle.select(query, quote(refill.shadow()), quote(refill.table()))
+                || handle.select(query, quote(refill.staging()), quote(refill.table()))
                         .mapTo(Boolean.class)
                         .one();
     }
@@ -86,7 +86,7 @@ record InPlaceRefill(PostgresEngine engine, Handle handle) {
         String columns = " (" + engine.dialect().list(refill.names()) + ")";
         if (freezes && BulkStatements.hasDriver(handle.getConnection())) {
             CopyStream.copyFrozen(
-                    handle.getConnection(), quote(refill.shadow()) + columns, quote(refill.table()) + columns);
+                    handle.getConnection(), quote(refill.staging()) + columns, quote(refill.table()) + columns);
         } else {
             Engine.execute(handle, refill.copy(engine.dialect(), refill.table(), "OVERRIDING SYSTEM VALUE"));
         }

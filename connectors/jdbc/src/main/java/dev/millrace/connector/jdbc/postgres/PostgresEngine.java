@@ -215,8 +215,8 @@ final class PostgresEngine extends PostgresCatalog {
 
     /** Its rows never outlast their transaction. */
     @Override
-    public Optional<String> unpublishing(TableName shadow) {
-        return Optional.of("ALTER TABLE " + dialect.quote(shadow) + " SET UNLOGGED");
+    public Optional<String> unpublishing(TableName staging) {
+        return Optional.of("ALTER TABLE " + dialect.quote(staging) + " SET UNLOGGED");
     }
 
     @Override

@@ -6,7 +6,7 @@ public final class OwnTables {
     public static final String FRESHNESS = "millrace_freshness";
 
     /** Begins the name of a table that takes the new rows of another one for a while. */
-    public static final String SHADOW_PREFIX = "millrace_new_";
+    public static final String STAGING_PREFIX = "millrace_new_";
 
     private OwnTables() {}
 

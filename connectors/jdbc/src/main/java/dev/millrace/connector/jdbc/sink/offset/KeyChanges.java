@@ -6,7 +6,7 @@ import dev.millrace.connector.jdbc.sink.row.RowBlock;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.row.value.ColumnText;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class KeyChanges {
 
     private final Dialect dialect;
     private final Progress progress;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
     private final Map<KeyLogs.Origin, LongStream.Builder> logs = new HashMap<>();
 
     // Most rows have the origin of the one before.
@@ -29,10 +29,10 @@ public final class KeyChanges {
     private @Nullable TopicPartition lastPartition;
     private @Nullable Target lastTarget;
 
-    KeyChanges(Dialect dialect, Progress progress, ShadowTables shadows) {
+    KeyChanges(Dialect dialect, Progress progress, StagingTables stagingTables) {
         this.dialect = dialect;
         this.progress = progress;
-        this.shadows = shadows;
+        this.stagingTables = stagingTables;
     }
 
     public void add(List<Item> items) {
@@ -74,7 +74,7 @@ public final class KeyChanges {
                     partition.topic(),
                     partition.partition(),
                     Objects.requireNonNullElse(progress.topicId(partition), ""),
-                    shadows.destination(target.table()).parts(),
+                    stagingTables.destination(target.table()).parts(),
                     target.identity());
             lastLog = logs.computeIfAbsent(origin, absent -> LongStream.builder());
             lastPartition = partition;

@@ -7,7 +7,7 @@ import dev.millrace.connector.jdbc.sink.offset.SinkOffsets.Stored;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.TableSinkContext;
@@ -107,7 +107,7 @@ public final class Partitions {
             if (logs == null) {
                 return this::store;
             }
-            var keys = new KeyChanges(dialect, progress, shadows);
+            var keys = new KeyChanges(dialect, progress, stagingTables);
             rows.accept(keys);
             Map<KeyLogs.Origin, long[]> entries = keys.entries();
             return handle -> {
@@ -134,7 +134,7 @@ public final class Partitions {
     private final @Nullable Restarts restarts;
     private final @Nullable KeyLogs keyLogs;
     private final Dialect dialect;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
     private final Progress progress;
     private final WaitingRows waiting;
     private final RowRules rules;
@@ -155,7 +155,7 @@ public final class Partitions {
         this.keyLogs = offsets == null ? null : offsets.keyLogs();
         this.restarts = offsets == null ? null : new Restarts(config, offsets, keyLogs, progress, tables::isEmpty);
         this.dialect = config.dialect();
-        this.shadows = tables.described().shadows();
+        this.stagingTables = tables.described().stagingTables();
         this.waiting = waiting;
         this.rules = config.rowRules();
         this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;

@@ -9,7 +9,7 @@ import dev.millrace.connector.jdbc.sink.row.value.PlainVectors;
 import dev.millrace.connector.jdbc.sink.row.value.TimeValues;
 import dev.millrace.connector.jdbc.sink.table.ColumnGrowth;
 import dev.millrace.connector.jdbc.sink.table.Provenance;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -416,14 +416,14 @@ public final class RowMaker {
 
     /** Fits a table that the sink has made, and that is empty, to a topic's first row. */
     private void renewIfOutdated(SinkRecord record) throws RowException {
-        ShadowTables shadows = tables.described().shadows();
+        StagingTables stagingTables = tables.described().stagingTables();
         Catalog.Table table = tables.takeCleared(record);
-        if (table != null && !tables.fits(record, table, shapes) && shadows.beginOutsideStep(table.name())) {
+        if (table != null && !tables.fits(record, table, shapes) && stagingTables.beginOutsideStep(table.name())) {
             try {
                 tables.target(shapes.of(record));
-                shadows.accept(table.name());
+                stagingTables.accept(table.name());
             } finally {
-                shadows.settle(table.name()::equals);
+                stagingTables.settle(table.name()::equals);
                 tables.forget();
             }
         }

@@ -62,7 +62,7 @@ public final class DescribedTables {
     private final Completion completion;
     private final ColumnGrowth growth;
     private final SearchIndexes searchIndexes;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
 
     /** @param topicsBegun those that the connector has written before this task began */
     public DescribedTables(Database database, TableNotes notes, Rules rules, Set<String> topicsBegun) {
@@ -74,7 +74,7 @@ public final class DescribedTables {
         this.places = new TablePlaces(statements, notes, rules, topicsBegun);
         this.completion = new Completion(statements, notes);
         this.growth = new ColumnGrowth(statements, notes, rules.grows());
-        this.shadows = new ShadowTables(statements, notes, growth);
+        this.stagingTables = new StagingTables(statements, notes, growth);
         this.searchIndexes = new SearchIndexes(statements, growth);
     }
 
@@ -87,8 +87,8 @@ public final class DescribedTables {
         return completion;
     }
 
-    public ShadowTables shadows() {
-        return shadows;
+    public StagingTables stagingTables() {
+        return stagingTables;
     }
 
     /** Returns whether the connector had written records of a topic before this task began. */
@@ -201,7 +201,7 @@ public final class DescribedTables {
         boolean isOwn =
                 defined != null && rules.keepsSql() && defined.table().engine().equals(engine.name());
         return new Provenance(
-                shadows.isActive() ? shadows.redirect(wanted) : wanted,
+                stagingTables.isActive() ? stagingTables.redirect(wanted) : wanted,
                 record.originalTopic(),
                 defined,
                 isOwn ? engine : null);
@@ -348,7 +348,7 @@ public final class DescribedTables {
                     .map(column -> from.made(column.name(), column.type().name()))
                     .toList();
             note(from, created.name(), notes.idOf(created.name()), made, creation);
-            shadows.onCreated(created.name());
+            stagingTables.onCreated(created.name());
             growth.forget();
         }
     }

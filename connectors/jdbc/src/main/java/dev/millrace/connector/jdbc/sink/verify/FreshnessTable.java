@@ -93,9 +93,9 @@ final class FreshnessTable {
                         .set());
         String delete = database.dialect()
                 .delete(own.name(), List.copyOf(own.columns().keySet()).subList(0, 2));
-        // Earlier releases have written rows for shadow tables.
-        Stream<Row> ofShadows = others.stream().filter(row -> row.table.contains(OwnTables.SHADOW_PREFIX));
-        Stream.of(ofShadows, ofDroppedTables(others, figures), ofFormerSinks(others, current, figures))
+        // Earlier releases have written rows for staging tables.
+        Stream<Row> ofStaging = others.stream().filter(row -> row.table.contains(OwnTables.STAGING_PREFIX));
+        Stream.of(ofStaging, ofDroppedTables(others, figures), ofFormerSinks(others, current, figures))
                 .flatMap(rows -> rows)
                 .forEach(row -> database.transaction(handle -> handle.execute(delete, row.table, row.connector)));
     }

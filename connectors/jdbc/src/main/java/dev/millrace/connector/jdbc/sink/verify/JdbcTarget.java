@@ -178,7 +178,9 @@ public final class JdbcTarget implements SinkTarget {
                     if (config.exactlyOnce()) {
                         new SinkOffsets(open.database(), config).createTable();
                     }
-                    TargetCheck.described(config, open.database()).shadows().settle(table -> true);
+                    TargetCheck.described(config, open.database())
+                            .stagingTables()
+                            .settle(table -> true);
                     return TargetCheck.retired(config, open.database()).map(rows -> rows.begin(topic, open.rows()));
                 })
                 .orElse(null);

@@ -67,7 +67,7 @@ public final class TableReports {
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
         tables.values().removeIf(topics -> Collections.disjoint(ownTopics, topics));
-        tables.keySet().removeIf(table -> table.table().startsWith(OwnTables.SHADOW_PREFIX));
+        tables.keySet().removeIf(table -> table.table().startsWith(OwnTables.STAGING_PREFIX));
         if (tables.keySet().stream().anyMatch(table -> table.schema() != null)) {
             tables.keySet().removeIf(table -> table.schema() == null);
         }

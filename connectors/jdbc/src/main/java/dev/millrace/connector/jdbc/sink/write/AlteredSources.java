@@ -6,7 +6,7 @@ import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.Tables;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.connect.HeaderText;
 import dev.millrace.rows.connect.Mirror;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a step whole in which a mirrored table changes. The mirror sends all rows again after a new key or type, so the rows before a topic's last
- * change are left out. A table with a key takes a wider type, or a new name of that key, in place. Any other change fills one of the {@link ShadowTables}.
+ * change are left out. A table with a key takes a wider type, or a new name of that key, in place. Any other change fills one of the {@link StagingTables}.
  * Task's thread only.
  */
 final class AlteredSources {
@@ -30,7 +30,7 @@ final class AlteredSources {
         final SinkRecord first;
         final @Nullable String newKey;
 
-        /** The table that a shadow replaces; null if it is altered in place. */
+        /** The table that a staging table replaces; null if it is altered in place. */
         final Catalog.@Nullable Table replaced;
 
         /** Why the table's former rows may have values that the new ones lack. */
@@ -70,7 +70,7 @@ final class AlteredSources {
 
     private final Database database;
     private final Tables tables;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
 
     /** By topic, the last change that the step has met. */
     private final Map<String, Change> changes = new HashMap<>();
@@ -83,7 +83,7 @@ final class AlteredSources {
     AlteredSources(Database database, Tables tables) {
         this.database = database;
         this.tables = tables;
-        this.shadows = tables.described().shadows();
+        this.stagingTables = tables.described().stagingTables();
     }
 
     boolean isActive() {
@@ -123,7 +123,7 @@ final class AlteredSources {
         return replace(record, keepsValues || database.isNew(topic) ? null : cause);
     }
 
-    /** Renames a table at once. If another record then asks for another name, the later one of the two begins a shadow. */
+    /** Renames a table at once. If another record then asks for another name, the later one of the two begins a staging table. */
     private boolean rename(AlterationException alteration, SinkRecord record) {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
         if (first.equals(record)) {
@@ -137,7 +137,7 @@ final class AlteredSources {
     }
 
     /**
-     * Begins a shadow for the rows from a record on, and returns false if its table can't have one.
+     * Begins a staging table for the rows from a record on, and returns false if its table can't have one.
      *
      * @param causeToArchive null if the new rows have all values of the former ones, or no reader has seen those
      */
@@ -147,9 +147,9 @@ final class AlteredSources {
         if (earlier == null || replaced == null) {
             replaced = replaceable(first);
         } else if (earlier.first.equals(first)) {
-            return false; // The shadow was made for it.
+            return false; // The staging table was made for it.
         } else {
-            shadows.settle(replaced.name()::equals);
+            stagingTables.settle(replaced.name()::equals);
         }
         if (replaced == null) {
             return false;
@@ -160,10 +160,10 @@ final class AlteredSources {
         }
         changes.put(first.originalTopic(), change);
         followed++;
-        return shadows.begin(replaced.name(), change.causeToArchive);
+        return stagingTables.begin(replaced.name(), change.causeToArchive);
     }
 
-    /** Returns a record's table if a shadow may take its place. */
+    /** Returns a record's table if a staging table may take its place. */
     private Catalog.@Nullable Table replaceable(SinkRecord record) {
         Catalog.Table table;
         try {
@@ -172,7 +172,7 @@ final class AlteredSources {
             return null;
         }
         if (table == null
-                || !shadows.destination(table.name()).equals(table.name())
+                || !stagingTables.destination(table.name()).equals(table.name())
                 || !tables.follows(table.name(), record)) {
             return null;
         }
@@ -225,6 +225,6 @@ final class AlteredSources {
                 .allMatch(change -> change.starts.keySet().containsAll(change.awaited)
                         && (change.newKey != null
                                 || change.replaced == null
-                                || shadows.countMissing(change.replaced) <= change.deleteCount));
+                                || stagingTables.countMissing(change.replaced) <= change.deleteCount));
     }
 }

@@ -9,7 +9,7 @@ import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.TableSinkContext;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces {@link RetiredRows} in the step that completes their topics. They are deleted in its transaction, before the new rows are written. A table
- * that needs other columns or another key is filled as one of the {@link ShadowTables} instead. Task's thread only.
+ * that needs other columns or another key is filled as one of the {@link StagingTables} instead. Task's thread only.
  */
 public final class Replacement {
     private final Database database;
@@ -39,7 +39,7 @@ public final class Replacement {
     private final Tables tables;
     private final RowMaker rows;
     private final Transactions transactions;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
     private final AlteredSources altered;
 
     private Map<String, RetiredRows.Header> retired = Map.of();
@@ -55,7 +55,7 @@ public final class Replacement {
     /** The results of {@link RetiredRows#countIfAll} by topic and table. They are from before this step has widened any column. */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 
-    /** The first row of each shadow. */
+    /** The first row of each staging table. */
     private final List<SinkRecord> firstRows = new ArrayList<>();
 
     /** @param store null if the sink has no place for them */
@@ -64,7 +64,7 @@ public final class Replacement {
         this.store = store;
         this.tables = tables;
         this.rows = rows;
-        this.shadows = tables.described().shadows();
+        this.stagingTables = tables.described().stagingTables();
         this.altered = new AlteredSources(database, tables);
         this.transactions = new Transactions(database, batchSize);
     }
@@ -72,7 +72,7 @@ public final class Replacement {
     /** Completes or discards the work of the last step, as the database has it. Returns the topics that have retired rows. */
     Set<String> reload() {
         if (store != null) {
-            shadows.settle(table -> true);
+            stagingTables.settle(table -> true);
             retired = store.read();
         }
         rows.forget();
@@ -131,7 +131,7 @@ public final class Replacement {
             throw new GivenUpException("a changed table has not got all its rows again", true);
         }
         deleteDue(transaction, true);
-        shadows.complete(transaction);
+        stagingTables.complete(transaction);
     }
 
     /** A refilled table gets the index for its key when a row is made for it. */
@@ -183,7 +183,7 @@ public final class Replacement {
             Code.TABLE_MISMATCH.warn(
                     "Table {} has data of others, so it keeps its key and its old columns, and gets new columns before their values.",
                     database.terms().of(table.name()));
-        } else if (shadows.begin(table.name(), null)) {
+        } else if (stagingTables.begin(table.name(), null)) {
             firstRows.add(first);
             rows.forget();
         } else {
@@ -237,7 +237,7 @@ public final class Replacement {
     private void delete(String topic, LongTransaction transaction, boolean mayRestart) {
         for (TableName name : header(topic).tables()) {
             Catalog.Table table = database.catalog().find(name);
-            if (table == null || shadows.has(name)) {
+            if (table == null || stagingTables.has(name)) {
                 continue;
             }
             Optional<String> reasonToKeep = new ForeignValues(database, name).find(List.of());

@@ -29,11 +29,11 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds tables beside their old rows. The new rows go to a shadow, which is created and widened like any table. At the end of the step, the
- * table takes the shadow's columns, key and rows. Where a definition would commit the transaction, that follows at once after it. The step marks
- * the shadow's note as filled, so the next task completes the work after a kill. Task's thread only.
+ * Rebuilds tables beside their old rows. The new rows go to a staging table, which is created and widened like any table. At the end of the step, the
+ * table takes the staging table's columns, key and rows. Where a definition would commit the transaction, that follows at once after it. The step marks
+ * the staging table's note as filled, so the next task completes the work after a kill. Task's thread only.
  */
-public final class ShadowTables {
+public final class StagingTables {
     private final Statements statements;
     private final Database database;
     private final TableNotes notes;
@@ -48,19 +48,19 @@ public final class ShadowTables {
 
     private final Map<TableName, Rebuild> open = new LinkedHashMap<>();
 
-    ShadowTables(Statements statements, TableNotes notes, ColumnGrowth growth) {
+    StagingTables(Statements statements, TableNotes notes, ColumnGrowth growth) {
         this.statements = statements;
         this.database = statements.database();
         this.notes = notes;
         this.growth = growth;
     }
 
-    private TableName shadowOf(TableName table) {
-        String name = OwnTables.SHADOW_PREFIX + Long.toHexString(RowHashes.hash(0, table.table()));
+    private TableName stagingOf(TableName table) {
+        String name = OwnTables.STAGING_PREFIX + Long.toHexString(RowHashes.hash(0, table.table()));
         return TableName.in(table.schema(), name);
     }
 
-    /** Sends the next rows of a table that the sink has made to its shadow. Returns false if a foreign key of the user depends on its rows. */
+    /** Sends the next rows of a table that the sink has made to its staging table. Returns false if a foreign key of the user depends on its rows. */
     public boolean begin(TableName table, @Nullable String causeToArchive) {
         growth.settle(table);
         new Suspension(statements, notes).suspend(table);
@@ -73,7 +73,7 @@ public final class ShadowTables {
         return true;
     }
 
-    /** Begins a rebuild that {@link #accept} ends. Its statements commit, so a step's transaction goes first, which would take the shadow with it. */
+    /** Begins a rebuild that {@link #accept} ends. Its statements commit, so a step's transaction goes first, which would take the staging table with it. */
     public boolean beginOutsideStep(TableName table) {
         database.rollBack();
         return begin(table, null);
@@ -87,12 +87,12 @@ public final class ShadowTables {
         return open.containsKey(table);
     }
 
-    /** Returns the shadow for the table that the settings name, if it has one. */
+    /** Returns the staging table for the table that the settings name, if it has one. */
     TableName redirect(TableName wanted) {
         return open.values().stream()
                 .map(Rebuild::note)
                 .filter(note -> note.origin().name().equals(wanted.toString()))
-                .map(note -> shadowOf(note.name()))
+                .map(note -> stagingOf(note.name()))
                 .findFirst()
                 .orElse(wanted);
     }
@@ -100,7 +100,7 @@ public final class ShadowTables {
     /** Returns the table in which rows end up. */
     public TableName destination(TableName written) {
         for (TableName table : open.keySet()) {
-            if (shadowOf(table).toString().equalsIgnoreCase(written.toString())) {
+            if (stagingOf(table).toString().equalsIgnoreCase(written.toString())) {
                 return table;
             }
         }
@@ -114,13 +114,13 @@ public final class ShadowTables {
         }
     }
 
-    /** Counts a table's rows whose primary key its shadow lacks; all rows without one. */
+    /** Counts a table's rows whose primary key its staging table lacks; all rows without one. */
     public long countMissing(Catalog.Table table) {
-        Catalog.Table shadow = statements.find(shadowOf(table.name()));
+        Catalog.Table staging = statements.find(stagingOf(table.name()));
         List<String> key = table.primaryKey();
-        if (shadow == null
+        if (staging == null
                 || key.isEmpty()
-                || !shadow.columns(key).stream()
+                || !staging.columns(key).stream()
                         .map(TableColumn::type)
                         .toList()
                         .equals(table.columns(key).stream()
@@ -134,7 +134,7 @@ public final class ShadowTables {
                 .collect(Collectors.joining(" AND "));
         return count(
                 table.name(),
-                " o WHERE NOT EXISTS (SELECT 1 FROM " + statements.quote(shadow.name()) + " n WHERE " + isSame + ")");
+                " o WHERE NOT EXISTS (SELECT 1 FROM " + statements.quote(staging.name()) + " n WHERE " + isSame + ")");
     }
 
     private long count(TableName table, String clauses) {
@@ -162,7 +162,7 @@ public final class ShadowTables {
                     .orElseThrow(() -> Code.TABLE_MISMATCH.error(
                             "table {} keeps its old rows, since no new row could be written: see the dead letters",
                             statements.terms().of(table)));
-            TableNote note = Objects.requireNonNull(notes.of(shadowOf(table)));
+            TableNote note = Objects.requireNonNull(notes.of(stagingOf(table)));
             transaction
                     .start(handle -> notes.write(handle, note.with(true, note.pending())), false)
                     .await();
@@ -188,11 +188,11 @@ public final class ShadowTables {
                 handle, "CREATE TABLE " + statements.quote(old) + " AS SELECT * FROM " + statements.quote(table));
     }
 
-    /** Returns nothing if the table or its shadow is missing. */
+    /** Returns nothing if the table or its staging table is missing. */
     private Optional<Refill> refill(TableName name) {
         Catalog.Table table = statements.find(name);
-        Catalog.Table shadow = statements.find(shadowOf(name));
-        if (table == null || shadow == null) {
+        Catalog.Table staging = statements.find(stagingOf(name));
+        if (table == null || staging == null) {
             return Optional.empty();
         }
         Set<String> made = table.columns().values().stream()
@@ -203,22 +203,22 @@ public final class ShadowTables {
                 name,
                 table.columns(),
                 made,
-                keptRequired(table, shadow),
+                keptRequired(table, staging),
                 new KeyIndexes(database).own(table).toList(),
-                shadow.name(),
-                shadow.columns(),
-                database.catalog().orderedPrimaryKey(shadow.name())));
+                staging.name(),
+                staging.columns(),
+                database.catalog().orderedPrimaryKey(staging.name())));
     }
 
     /** As in any write, a column stays NOT NULL until a row has no value for it. The NOT NULL of a primary key goes with that key. */
-    private Set<String> keptRequired(Catalog.Table table, Catalog.Table shadow) {
+    private Set<String> keptRequired(Catalog.Table table, Catalog.Table staging) {
         Set<String> kept = new HashSet<>();
         for (TableColumn column : table.columns().values()) {
-            TableColumn next = shadow.columns().get(column.name());
+            TableColumn next = staging.columns().get(column.name());
             if (column.nullable() || column.primaryKey() || next == null || !next.nullable()) {
                 continue;
             }
-            if (database.catalog().hasRow(shadow.name(), statements.quote(column.name()) + " IS NULL")) {
+            if (database.catalog().hasRow(staging.name(), statements.quote(column.name()) + " IS NULL")) {
                 Code.TABLE_MISMATCH.warn(
                         "Column {} allows null from here on, because a new row has no value for it.",
                         statements.terms().of(table.name(), column.name()));
@@ -233,7 +233,7 @@ public final class ShadowTables {
         try {
             transaction.accept(handle -> {
                 statements.engine().refill(handle, refills);
-                refills.forEach(refill -> Engine.execute(handle, "DROP TABLE " + statements.quote(refill.shadow())));
+                refills.forEach(refill -> Engine.execute(handle, "DROP TABLE " + statements.quote(refill.staging())));
             });
         } catch (JdbiException e) {
             String names =
@@ -247,41 +247,41 @@ public final class ShadowTables {
         }
     }
 
-    /** Has the rebuilt table take its shadow at the next {@link #settle}, outside any step. */
+    /** Has the rebuilt table take its staging table at the next {@link #settle}, outside any step. */
     public void accept(TableName table) {
-        Optional.ofNullable(notes.of(shadowOf(table))).ifPresent(note -> notes.put(note.with(true, note.pending())));
+        Optional.ofNullable(notes.of(stagingOf(table))).ifPresent(note -> notes.put(note.with(true, note.pending())));
     }
 
-    /** Completes the rebuilds that are committed, and drops the shadows of the others. */
+    /** Completes the rebuilds that are committed, and drops the staging tables of the others. */
     public void settle(Predicate<TableName> isChosen) {
         notes.reload();
         growth.forget();
         Map<String, TableNote> byName = notes.own().stream()
                 .collect(Collectors.toMap(note -> note.origin().name(), note -> note));
-        Map<TableNote, TableNote> shadows = new LinkedHashMap<>();
+        Map<TableNote, TableNote> stagingTables = new LinkedHashMap<>();
         for (TableNote note : byName.values()) {
-            TableNote shadow = byName.get(shadowOf(note.name()).toString());
-            if (shadow != null && isChosen.test(note.name())) {
-                shadows.put(note, shadow);
+            TableNote staging = byName.get(stagingOf(note.name()).toString());
+            if (staging != null && isChosen.test(note.name())) {
+                stagingTables.put(note, staging);
             }
         }
-        List<Refill> refills = shadows.entrySet().stream()
+        List<Refill> refills = stagingTables.entrySet().stream()
                 .filter(each -> each.getValue().filled())
                 .flatMap(each -> refill(each.getKey().name()).stream())
                 .toList();
         if (!refills.isEmpty()) {
             explained(refills, database::defineAll);
         }
-        shadows.forEach((note, shadow) -> {
-            if (shadow.filled()) {
-                TableNote.Made made = Objects.requireNonNull(shadow.made());
-                List<String> types = List.copyOf(ColumnGrowth.typesOf(Stream.of(note, shadow)));
-                notes.put(shadow.with(note.origin(), note.name())
-                        .with(false, shadow.pending())
+        stagingTables.forEach((note, staging) -> {
+            if (staging.filled()) {
+                TableNote.Made made = Objects.requireNonNull(staging.made());
+                List<String> types = List.copyOf(ColumnGrowth.typesOf(Stream.of(note, staging)));
+                notes.put(staging.with(note.origin(), note.name())
+                        .with(false, staging.pending())
                         .with(new TableNote.Made(notes.idOf(note.name()), made.columns(), types, made.storeId())));
             }
-            database.define("DROP TABLE IF EXISTS " + statements.quote(shadow.name()));
-            notes.remove(shadow);
+            database.define("DROP TABLE IF EXISTS " + statements.quote(staging.name()));
+            notes.remove(staging);
         });
         growth.forget();
         open.keySet().removeIf(isChosen);
