@@ -344,7 +344,7 @@ public final class Sink implements TableWriter {
             if (reports != null) {
                 // Retired rows may go without any record, which would look like a table that someone has emptied.
                 reports.update(ownTopics.stream()
-                        .filter(topic -> !parts.replacement().hasRetiredRows(topic))
+                        .filter(topic -> !parts.replacement().hasRowsToReplace(topic))
                         .collect(Collectors.toSet()));
             }
         } catch (JdbiException e) {

@@ -50,7 +50,7 @@ public final class KeyLogs {
 
     public record Log(String owner, String id, Origin origin) {
         /** Returns whether its partition has begun again. The log then has a random id, so that no task adds to it. */
-        public boolean isRetired() {
+        public boolean isSealed() {
             return !id.equals(origin.id());
         }
     }
@@ -239,11 +239,11 @@ public final class KeyLogs {
                 .toList();
     }
 
-    /** Retires the selected logs, which makes their rows former ones. */
-    void retire(Predicate<Origin> isGone) {
+    /** Seals the selected logs, which makes their rows former ones. */
+    void seal(Predicate<Origin> isGone) {
         invalidate();
         String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
-        for (Log log : own(each -> !each.isRetired() && isGone.test(each.origin()))) {
+        for (Log log : own(each -> !each.isSealed() && isGone.test(each.origin()))) {
             database.transaction(
                     handle -> handle.execute(rename, UUID.randomUUID().toString(), owner, log.id()));
         }

@@ -166,7 +166,7 @@ public final class Partitions {
             Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
         if (keyLogs != null) { // Restarts notices a new topic only at a record, and a partition may stay empty.
-            keyLogs.retire(log -> !log.topicId().isEmpty()
+            keyLogs.seal(log -> !log.topicId().isEmpty()
                     && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
         }
         topicIds.forEach((topic, id) -> {
@@ -233,8 +233,8 @@ public final class Partitions {
         });
     }
 
-    public @Nullable RetiredRows retiredRows() {
-        return offsets == null ? null : offsets.retiredRows();
+    public @Nullable RowsToReplace rowsToReplace() {
+        return offsets == null ? null : offsets.rowsToReplace();
     }
 
     /** Returns whether this task has just one partition of a topic. */

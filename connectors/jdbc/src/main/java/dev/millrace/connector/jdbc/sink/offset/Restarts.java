@@ -178,7 +178,7 @@ final class Restarts {
             });
         }
         if (keyLogs != null) {
-            keyLogs.retire(log -> removed.containsKey(log.topicPartition()));
+            keyLogs.seal(log -> removed.containsKey(log.topicPartition()));
         }
         offsets.alter(removed);
         for (StaleOffset stale : harmless) {

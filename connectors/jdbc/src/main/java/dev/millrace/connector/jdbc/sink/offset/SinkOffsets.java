@@ -233,9 +233,9 @@ public final class SinkOffsets {
         return store != null && config.deletesFormerRows() ? new KeyLogs(database, store, connector) : null;
     }
 
-    public @Nullable RetiredRows retiredRows() {
+    public @Nullable RowsToReplace rowsToReplace() {
         TableNotes.Store store = notesStore();
-        return store == null ? null : new RetiredRows(database, store, connector);
+        return store == null ? null : new RowsToReplace(database, store, connector);
     }
 
     private String target(String topic) {

@@ -13,23 +13,23 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the rows of a table whose keys are in a retired log of {@link KeyLogs}, and in no live one. */
+/** Deletes the rows of a table whose keys are in a sealed log of {@link KeyLogs}, and in no live one. */
 final class JdbcFormerRows implements FormerRows {
 
     private final JdbcTarget target;
     private final KeyLogs logs;
-    private final List<KeyLogs.Log> retired;
+    private final List<KeyLogs.Log> sealed;
     private final KeyLogs.Origin origin;
     private @Nullable KeySet candidates;
     private long formerCount;
     private List<KeyLogs.End> checkedEnds = List.of();
 
-    /** @param retired the logs of one topic id, table and key */
-    JdbcFormerRows(JdbcTarget target, KeyLogs logs, List<KeyLogs.Log> retired) {
+    /** @param sealed the logs of one topic id, table and key */
+    JdbcFormerRows(JdbcTarget target, KeyLogs logs, List<KeyLogs.Log> sealed) {
         this.target = target;
         this.logs = logs;
-        this.retired = retired;
-        this.origin = retired.get(0).origin();
+        this.sealed = sealed;
+        this.origin = sealed.get(0).origin();
     }
 
     @Override
@@ -54,7 +54,7 @@ final class JdbcFormerRows implements FormerRows {
 
     private KeySet candidates() {
         if (candidates == null) {
-            candidates = target.query(handle -> keys(handle, retired));
+            candidates = target.query(handle -> keys(handle, sealed));
             formerCount = candidates.size();
         }
         return candidates;
@@ -77,8 +77,8 @@ final class JdbcFormerRows implements FormerRows {
     }
 
     private boolean hasOverflowed() {
-        return target.query(handle -> Stream.concat(retired.stream(), live(handle).stream())
-                .anyMatch(log -> logs.hasOverflowed(handle, log)));
+        return target.query(handle ->
+                Stream.concat(sealed.stream(), live(handle).stream()).anyMatch(log -> logs.hasOverflowed(handle, log)));
     }
 
     @Override
@@ -147,7 +147,7 @@ final class JdbcFormerRows implements FormerRows {
     /** Returns the table's logs of present topics, also those of other connectors. */
     private List<KeyLogs.Log> live(Handle handle) {
         return logs.all(handle).stream()
-                .filter(log -> log.origin().table().equals(origin.table()) && !log.isRetired())
+                .filter(log -> log.origin().table().equals(origin.table()) && !log.isSealed())
                 .toList();
     }
 
@@ -166,6 +166,6 @@ final class JdbcFormerRows implements FormerRows {
 
     @Override
     public void forget() {
-        logs.forget(retired::contains);
+        logs.forget(sealed::contains);
     }
 }

@@ -181,14 +181,14 @@ public final class JdbcTarget implements SinkTarget {
                     TargetCheck.described(config, open.database())
                             .stagingTables()
                             .settle(table -> true);
-                    return TargetCheck.retired(config, open.database()).map(rows -> rows.begin(topic, open.rows()));
+                    return TargetCheck.rowsToReplace(config, open.database()).map(rows -> rows.begin(topic, open.rows()));
                 })
                 .orElse(null);
     }
 
     @Override
     public boolean isReplacing(String topic) {
-        return call(open -> TargetCheck.retired(config, open.database())
+        return call(open -> TargetCheck.rowsToReplace(config, open.database())
                 .filter(rows -> rows.read().containsKey(topic))
                 .isPresent());
     }
@@ -202,7 +202,7 @@ public final class JdbcTarget implements SinkTarget {
     public boolean hasUnretiredRows(String table) {
         Target target = call(Connected::rows).target(table);
         return target != null
-                && call(open -> TargetCheck.retired(config, open.database())
+                && call(open -> TargetCheck.rowsToReplace(config, open.database())
                                 .map(rows -> rows.hasOthers(target.definition())))
                         .orElseGet(() -> SinkTarget.super.hasUnretiredRows(table));
     }
@@ -225,14 +225,14 @@ public final class JdbcTarget implements SinkTarget {
             return List.of();
         }
         return call(open -> {
-            var byTable = logs.own(KeyLogs.Log::isRetired).stream()
+            var byTable = logs.own(KeyLogs.Log::isSealed).stream()
                     .collect(Collectors.groupingBy(log -> List.of(
                             log.origin().topic(),
                             log.origin().topicId(),
                             log.origin().table(),
                             log.origin().key())));
             return byTable.values().stream()
-                    .<FormerRows>map(retired -> new JdbcFormerRows(this, logs, retired))
+                    .<FormerRows>map(sealed -> new JdbcFormerRows(this, logs, sealed))
                     .toList();
         });
     }

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sink.verify;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
-import dev.millrace.connector.jdbc.sink.offset.RetiredRows;
+import dev.millrace.connector.jdbc.sink.offset.RowsToReplace;
 import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
 import dev.millrace.connector.jdbc.sink.row.Mismatches;
 import dev.millrace.connector.jdbc.sink.row.Tables;
@@ -52,7 +52,7 @@ public final class TargetCheck {
         if (config.validatesConnection()) {
             config.connection().check(true, database -> {
                 Mismatches mismatches = new Mismatches(database, config.rowRules(), tables(config, database));
-                Set<String> replaced = retired(config, database)
+                Set<String> replaced = rowsToReplace(config, database)
                         .map(rows -> rows.read().keySet())
                         .orElse(Set.of());
                 described.forEach(table -> found.addAll(
@@ -73,9 +73,9 @@ public final class TargetCheck {
                 config, database, config.exactlyOnce() && offsets.findTable() ? offsets : null);
     }
 
-    static Optional<RetiredRows> retired(JdbcSinkConfig config, Database database) {
+    static Optional<RowsToReplace> rowsToReplace(JdbcSinkConfig config, Database database) {
         SinkOffsets offsets = new SinkOffsets(database, config);
-        return Optional.ofNullable(config.exactlyOnce() && offsets.findTable() ? offsets.retiredRows() : null);
+        return Optional.ofNullable(config.exactlyOnce() && offsets.findTable() ? offsets.rowsToReplace() : null);
     }
 
     private static void requireSchema(Connection connection) throws SQLException {

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sink.write;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.LongTransaction;
-import dev.millrace.connector.jdbc.sink.offset.RetiredRows;
+import dev.millrace.connector.jdbc.sink.offset.RowsToReplace;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
@@ -30,36 +30,36 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces {@link RetiredRows} in the step that completes their topics. They are deleted in its transaction, before the new rows are written. A table
+ * Replaces {@link RowsToReplace} in the step that completes their topics. They are deleted in its transaction, before the new rows are written. A table
  * that needs other columns or another key is filled as one of the {@link StagingTables} instead. Task's thread only.
  */
 public final class Replacement {
     private final Database database;
-    private final @Nullable RetiredRows store;
+    private final @Nullable RowsToReplace store;
     private final Tables tables;
     private final RowMaker rows;
     private final Transactions transactions;
     private final StagingTables stagingTables;
     private final AlteredSources altered;
 
-    private Map<String, RetiredRows.Header> retired = Map.of();
+    private Map<String, RowsToReplace.Header> toReplace = Map.of();
 
     /** The topics that the present step has had rows of. */
     private final Set<String> seen = new HashSet<>();
 
-    /** The topics whose retired rows go in this step, and those of which its present attempt has yet to delete them. */
+    /** The topics whose rows to replace go in this step, and those of which its present attempt has yet to delete them. */
     private final Set<String> due = new HashSet<>();
 
     private final Set<String> undeleted = new HashSet<>();
 
-    /** The results of {@link RetiredRows#countIfAll} by topic and table. They are from before this step has widened any column. */
+    /** The results of {@link RowsToReplace#countIfAll} by topic and table. They are from before this step has widened any column. */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 
     /** The first row of each staging table. */
     private final List<SinkRecord> firstRows = new ArrayList<>();
 
     /** @param store null if the sink has no place for them */
-    Replacement(Database database, @Nullable RetiredRows store, Tables tables, RowMaker rows, int batchSize) {
+    Replacement(Database database, @Nullable RowsToReplace store, Tables tables, RowMaker rows, int batchSize) {
         this.database = database;
         this.store = store;
         this.tables = tables;
@@ -69,17 +69,17 @@ public final class Replacement {
         this.transactions = new Transactions(database, batchSize);
     }
 
-    /** Completes or discards the work of the last step, as the database has it. Returns the topics that have retired rows. */
+    /** Completes or discards the work of the last step, as the database has it. Returns the topics that have rows to replace. */
     Set<String> reload() {
         if (store != null) {
             stagingTables.settle(table -> true);
-            retired = store.read();
+            toReplace = store.read();
         }
         rows.forget();
         List.of(seen, due, undeleted, firstRows).forEach(Collection::clear);
         counts.clear();
         altered.forget();
-        return retired.keySet();
+        return toReplace.keySet();
     }
 
     /** Discards the preparations for a step that was not committed. */
@@ -89,7 +89,7 @@ public final class Replacement {
         }
     }
 
-    /** Asks the worker for the step. If it has none to give, the retired rows go at once. */
+    /** Asks the worker for the step. If it has none to give, the rows to replace go at once. */
     public void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
         if (!worker.replace(topics)) {
@@ -97,8 +97,8 @@ public final class Replacement {
         }
     }
 
-    public boolean hasRetiredRows(String topic) {
-        return retired.containsKey(topic);
+    public boolean hasRowsToReplace(String topic) {
+        return toReplace.containsKey(topic);
     }
 
     /** Returns whether the present step does more than write its records. */
@@ -142,8 +142,8 @@ public final class Replacement {
     }
 
     void onAttempt(Set<String> completed) {
-        if (!retired.isEmpty()) {
-            completed.stream().filter(retired::containsKey).forEach(due::add);
+        if (!toReplace.isEmpty()) {
+            completed.stream().filter(toReplace::containsKey).forEach(due::add);
             undeleted.addAll(due);
         }
     }
@@ -151,20 +151,20 @@ public final class Replacement {
     /** Makes way for a topic's first row. Returns true for a tombstone before that row, which may not fit the table and has nothing to delete. */
     boolean absorbs(SinkRecord record, boolean isAtPosition) throws RowException {
         String topic = record.originalTopic();
-        if (retired.isEmpty()
+        if (toReplace.isEmpty()
                 || seen.contains(topic)
-                || (tables.described().isBegun(topic) && !retired.containsKey(topic))) {
+                || (tables.described().isBegun(topic) && !toReplace.containsKey(topic))) {
             return altered.absorbs(record);
         }
         if (record.value() == null && !TableDescription.isAllOf(record)) {
-            return retired.containsKey(topic);
+            return toReplace.containsKey(topic);
         }
         Catalog.Table table = tables.find(tables.of(record));
         if (table != null && due.contains(topic)) {
             chooseWay(record, table);
         }
         // Rows that another topic has retired in this table may have the keys of the new ones, so they can't go later.
-        Map.copyOf(retired).forEach((old, header) -> {
+        Map.copyOf(toReplace).forEach((old, header) -> {
             if (old.equals(topic) || (table != null && header.tables().contains(table.name()))) {
                 makeDue(old, isAtPosition);
             }
@@ -175,11 +175,11 @@ public final class Replacement {
 
     private void chooseWay(SinkRecord first, Catalog.Table table) throws RowException {
         String topic = first.originalTopic();
-        boolean isAllRetired = countIfAll(topic, table).isPresent();
+        boolean replacesAll = countIfAll(topic, table).isPresent();
         if (!tables.follows(table.name(), first) || rows.fits(first, table)) {
             return;
         }
-        if (!isAllRetired) {
+        if (!replacesAll) {
             Code.TABLE_MISMATCH.warn(
                     "Table {} has data of others, so it keeps its key and its old columns, and gets new columns before their values.",
                     database.terms().of(table.name()));
@@ -281,11 +281,11 @@ public final class Replacement {
                 List.of(topic, table.name()), absent -> store().countIfAll(topic, header(topic), table));
     }
 
-    private RetiredRows.Header header(String topic) {
-        return Objects.requireNonNull(retired.get(topic));
+    private RowsToReplace.Header header(String topic) {
+        return Objects.requireNonNull(toReplace.get(topic));
     }
 
-    private RetiredRows store() {
+    private RowsToReplace store() {
         return Objects.requireNonNull(store, "no rows are retired without it");
     }
 }

@@ -57,7 +57,7 @@ public record SinkParts(
         Histories histories = config.keepsHistory()
                 ? new Histories(database, config.rowRules(), tables, partitions, InstantSource.system())
                 : null;
-        var replacement = new Replacement(database, partitions.retiredRows(), tables, maker, config.batchSize());
+        var replacement = new Replacement(database, partitions.rowsToReplace(), tables, maker, config.batchSize());
         var net = new NetChanges(new ForeignKeys(database));
         return new SinkParts(
                 database,

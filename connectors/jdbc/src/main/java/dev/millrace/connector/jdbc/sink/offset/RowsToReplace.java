@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Stores which rows an ended topic has left, until the first rows of its successor replace them. They are rows of the table of offsets, so they
  * outlast topics and data folders. Partition 0 has a topic's {@link Header}, which is written last, and the others have {@link RowHashes}.
  */
-public final class RetiredRows {
+public final class RowsToReplace {
     public record Header(List<Form> forms) {
         public List<TableName> tables() {
             return forms.stream()
@@ -55,7 +55,7 @@ public final class RetiredRows {
     private final List<String> columns;
     private final String owner;
 
-    RetiredRows(Database database, TableNotes.Store store, String connector) {
+    RowsToReplace(Database database, TableNotes.Store store, String connector) {
         this.database = database;
         this.dialect = database.dialect();
         this.store = store.table();
@@ -63,7 +63,7 @@ public final class RetiredRows {
         this.owner = "rows of " + connector;
     }
 
-    /** Returns the topics with retired rows. */
+    /** Returns the topics with rows to replace. */
     public Map<String, Header> read() {
         String query = dialect.select(store, columns, List.of(columns.get(0), columns.get(2)));
         return database.call(handle -> handle.select(query, owner, 0)
@@ -79,7 +79,7 @@ public final class RetiredRows {
         }
     }
 
-    /** Returns whether the topic had retired rows. */
+    /** Returns whether the topic had rows to replace. */
     public boolean forget(Handle handle, String topic) {
         return handle.execute(dialect.delete(store, columns.subList(0, 2)), owner, topic) > 0;
     }
@@ -147,24 +147,24 @@ public final class RetiredRows {
 
     /** Counts a table's committed rows, and returns that number if all are retired; else nothing. */
     public OptionalLong countIfAll(String topic, Header header, Catalog.Table table) {
-        var retired = new AtomicLong();
-        long all = find(topic, header, table, deletes -> retired.addAndGet(deletes.size()));
-        return all == retired.get() ? OptionalLong.of(all) : OptionalLong.empty();
+        var listed = new AtomicLong();
+        long all = find(topic, header, table, deletes -> listed.addAndGet(deletes.size()));
+        return all == listed.get() ? OptionalLong.of(all) : OptionalLong.empty();
     }
 
     /** Returns whether a table has more rows than all topics have retired in it. */
     public boolean hasOthers(Catalog.Table table) {
-        var retired = new AtomicLong();
+        var listed = new AtomicLong();
         long all = 0;
         for (Map.Entry<String, Header> list : read().entrySet()) {
             if (list.getValue().tables().contains(table.name())) {
-                all = find(list.getKey(), list.getValue(), table, deletes -> retired.addAndGet(deletes.size()));
+                all = find(list.getKey(), list.getValue(), table, deletes -> listed.addAndGet(deletes.size()));
             }
         }
-        return all > retired.get();
+        return all > listed.get();
     }
 
-    /** Passes on the deletes of a table's retired rows, and returns the number of all its rows. It reads them once for each share of the hashes that fits into the memory. */
+    /** Passes on the deletes of a table's rows to replace, and returns the number of all its rows. It reads them once for each share of the hashes that fits into the memory. */
     public long find(String topic, Header header, Catalog.Table table, Consumer<List<SinkRow>> deletes) {
         List<Form> forms = new ArrayList<>(header.forms());
         forms.removeIf(form -> !form.table().equals(table.name().parts()));
