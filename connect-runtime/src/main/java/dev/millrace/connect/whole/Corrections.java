@@ -106,7 +106,7 @@ public final class Corrections {
         found.removeIf(done -> offsets.getOrDefault(done.partition, 0L) >= done.start + done.superseded.length());
     }
 
-    public State step() {
+    public State readOn() {
         Search open = search;
         Map<TopicPartition, Long> ends = open == null ? null : input.highWatermarks(Set.of(open.partition));
         if (open == null || ends == null) {

@@ -23,7 +23,7 @@ final class PartitionBuffer {
     private static final int BYTES_PER_BYTE = 4;
 
     /** The high watermarks of all partitions, as of one step. */
-    record Ends(long step, Map<TopicPartition, Long> offsets) {
+    record Ends(long turn, Map<TopicPartition, Long> offsets) {
         long of(PartitionBuffer buffer) {
             return offsets.getOrDefault(buffer.partition, 0L);
         }
@@ -54,7 +54,7 @@ final class PartitionBuffer {
     @Nullable
     String mirror;
 
-    long arrivalStep = NONE;
+    long arrivalTurn = NONE;
 
     /** The next offset to read while the buffer is parked. */
     long parkedAt = NONE;

@@ -208,7 +208,7 @@ public final class SinkSteps {
                 hasTopics() ? buffers.take(polled, step == null ? Map.of() : ends, batch) : polled;
         if (step == null) {
             openedMs = nowMs;
-            ConsumerRecords<byte[], byte[]> released = whole.step(plain);
+            ConsumerRecords<byte[], byte[]> released = whole.next(plain);
             released.partitions().forEach(partition -> batch.put(partition, released.records(partition)));
             needsFlush |= !batch.isEmpty();
         }

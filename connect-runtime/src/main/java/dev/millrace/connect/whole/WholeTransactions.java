@@ -86,8 +86,8 @@ public final class WholeTransactions {
     /** Keeps the task from spinning while a source batch waits for an open transaction. */
     private int readsAheadLeft;
 
-    private long step;
-    private long askedStep;
+    private long turn;
+    private long askedTurn;
     private @Nullable Ends ends;
 
     public WholeTransactions(Input input, HeldMemory memory) {
@@ -204,8 +204,8 @@ public final class WholeTransactions {
     }
 
     /** Takes the records of a poll, and returns the next batch. */
-    public ConsumerRecords<byte[], byte[]> step(ConsumerRecords<byte[], byte[]> polled) {
-        step++;
+    public ConsumerRecords<byte[], byte[]> next(ConsumerRecords<byte[], byte[]> polled) {
+        turn++;
         batchBytes = 0;
         polled.partitions().forEach(partition -> add(partition, polled.records(partition)));
         if (holding) {
@@ -231,7 +231,7 @@ public final class WholeTransactions {
             return;
         }
         buffer.mirror = SourceBatch.mirrorOf(records.get(records.size() - 1));
-        buffer.arrivalStep = step;
+        buffer.arrivalTurn = turn;
         if (buffer.runs.isEmpty() && !SourceBatch.hasNumbers(input.unwrap(partition, records))) {
             batch.put(partition, records);
         } else {
@@ -316,7 +316,7 @@ public final class WholeTransactions {
         Ends limits = runsOf(sourceBatch).stream()
                 .map(run -> run.ends)
                 .filter(Objects::nonNull)
-                .min(Comparator.comparingLong(Ends::step))
+                .min(Comparator.comparingLong(Ends::turn))
                 .orElseGet(this::currentEnds);
         return limits != null
                 && buffers.values().stream()
@@ -331,16 +331,16 @@ public final class WholeTransactions {
         // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
         return !input.isPaused(buffer.partition)
                 && (buffer.mirror == null
-                        ? buffer.arrivalStep < limits.step()
+                        ? buffer.arrivalTurn < limits.turn()
                         : buffer.mirror.equals(sourceBatch.mirror()));
     }
 
     /** Asks the brokers at most once in a step. */
     private @Nullable Ends currentEnds() {
-        if (askedStep != step) {
-            askedStep = step;
+        if (askedTurn != turn) {
+            askedTurn = turn;
             Map<TopicPartition, Long> offsets = input.highWatermarks(buffers.keySet());
-            ends = offsets == null ? null : new Ends(step, offsets);
+            ends = offsets == null ? null : new Ends(turn, offsets);
             for (PartitionBuffer buffer : buffers.values()) {
                 buffer.runs.forEach(run -> run.ends = run.ends == null ? ends : run.ends);
             }
@@ -358,7 +358,7 @@ public final class WholeTransactions {
             long ahead = buffer.bytes - needed;
             if (ahead == 0) {
                 buffer.resume(input);
-            } else if (ahead > (buffer.arrivalStep == step ? share : 2 * share)) {
+            } else if (ahead > (buffer.arrivalTurn == turn ? share : 2 * share)) {
                 Ends current = buffer.isParked() ? null : currentEnds();
                 buffer.park(needed + share * 3 / 2);
                 if (current != null) {

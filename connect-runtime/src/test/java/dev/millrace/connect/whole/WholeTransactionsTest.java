@@ -111,7 +111,7 @@ class WholeTransactionsTest {
                 polled.add(log.records.get(log.position++));
             }
             polled.removeIf(Objects::isNull);
-            deliver(whole.step(
+            deliver(whole.next(
                     new ConsumerRecords<>(polled.isEmpty() ? Map.of() : Map.of(log.name, polled), Map.of())));
         }
 

@@ -90,7 +90,7 @@ final class BadRecordSearch {
      *
      * @throws RetriableException when the connector asks for the same records again
      */
-    long step() {
+    long writeHalf() {
         List<ConsumedRecord> part =
                 batch.records().subList(0, (int) Math.min(batch.records().size(), (suspects + 1) / 2));
         Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();

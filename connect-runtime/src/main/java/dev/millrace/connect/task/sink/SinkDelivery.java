@@ -88,7 +88,7 @@ final class SinkDelivery {
 
     private void lookForCorrection() {
         boolean inputHasEnded = settings.counters().ledger().orders().inputEnd() != null;
-        Corrections.State state = input.whole.corrections().step();
+        Corrections.State state = input.whole.corrections().readOn();
         if (state == Corrections.State.MISSING && inputHasEnded && retried != null) {
             throw instance.failure(retried);
         }
@@ -116,7 +116,7 @@ final class SinkDelivery {
             if (input.steps.step() != null) {
                 putStep();
             } else if (search.hasWork()) {
-                waitMs = search.step();
+                waitMs = search.writeHalf();
             } else {
                 put();
             }

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink.waiting;
 
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter.Outcome;
-import dev.millrace.connector.jdbc.sink.waiting.WriteOrder.Step;
+import dev.millrace.connector.jdbc.sink.waiting.WriteOrder.Write;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -47,20 +47,21 @@ final class Attempt {
         deleteTogether();
     }
 
-    private void writeHalving(List<Step> planned) {
-        List<Step> steps = planned.stream()
-                .filter(step -> !failed.contains(step.waiting().identity))
+    private void writeHalving(List<Write> planned) {
+        List<Write> writes = planned.stream()
+                .filter(write -> !failed.contains(write.waiting().identity))
                 .toList();
-        Outcome outcome = write(rows(steps), steps.stream().map(Step::waiting).toList());
+        Outcome outcome =
+                write(rows(writes), writes.stream().map(Write::waiting).toList());
         if (outcome == Outcome.WRITTEN) {
             return;
         }
-        if (steps.size() > 1) {
-            writeHalving(steps.subList(0, steps.size() / 2));
-            writeHalving(steps.subList(steps.size() / 2, steps.size()));
+        if (writes.size() > 1) {
+            writeHalving(writes.subList(0, writes.size() / 2));
+            writeHalving(writes.subList(writes.size() / 2, writes.size()));
             return;
         }
-        WaitingRow row = steps.get(0).waiting();
+        WaitingRow row = writes.get(0).waiting();
         if (outcome == Outcome.BLOCKED) {
             row.block(null);
         } else {
@@ -72,23 +73,23 @@ final class Attempt {
     }
 
     /** Returns the rows, and then updates for those with nulls, unless a later change has replaced them. */
-    private static List<SinkRow> rows(List<Step> steps) {
+    private static List<SinkRow> rows(List<Write> writes) {
         List<SinkRow> rows = new ArrayList<>();
         Set<WaitingRow.Identity> unfinished = new HashSet<>();
-        for (Step step : steps) {
-            rows.add(step.waiting().row().withNulls(step.nulls()));
-            if (!step.nulls().isEmpty()) {
-                unfinished.add(step.waiting().identity);
+        for (Write write : writes) {
+            rows.add(write.waiting().row().withNulls(write.nulls()));
+            if (!write.nulls().isEmpty()) {
+                unfinished.add(write.waiting().identity);
             }
         }
         Map<WaitingRow.Identity, List<SinkRow>> updates = new HashMap<>();
-        for (Step step : steps) {
-            if (unfinished.contains(step.waiting().identity)) {
-                List<SinkRow> ofRow = updates.computeIfAbsent(step.waiting().identity, identity -> new ArrayList<>());
-                if (step.waiting().deletes()) {
+        for (Write write : writes) {
+            if (unfinished.contains(write.waiting().identity)) {
+                List<SinkRow> ofRow = updates.computeIfAbsent(write.waiting().identity, identity -> new ArrayList<>());
+                if (write.waiting().deletes()) {
                     ofRow.clear();
                 } else {
-                    ofRow.add(step.waiting().row().as(SinkRow.Action.UPDATE));
+                    ofRow.add(write.waiting().row().as(SinkRow.Action.UPDATE));
                 }
             }
         }

@@ -35,9 +35,9 @@ final class WaitingPartition {
         return identity != null && changes.containsKey(identity);
     }
 
-    private void count(WaitingRow row, int step) {
-        bytes += step * row.bytes;
-        if (row.identity != null && changes.merge(row.identity, step, Integer::sum) == 0) {
+    private void count(WaitingRow row, int write) {
+        bytes += write * row.bytes;
+        if (row.identity != null && changes.merge(row.identity, write, Integer::sum) == 0) {
             changes.remove(row.identity);
         }
     }

@@ -28,7 +28,7 @@ final class WriteOrder {
      *
      * @param nulls the columns that are null at first
      */
-    record Step(WaitingRow waiting, List<String> nulls) {}
+    record Write(WaitingRow waiting, List<String> nulls) {}
 
     private static final class Node {
         final WaitingRow waiting;
@@ -53,7 +53,7 @@ final class WriteOrder {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<ForeignKey, Map<Key, Node>> parents = new HashMap<>();
     private final PriorityQueue<Node> ready = new PriorityQueue<>(Comparator.comparingInt(node -> node.position));
-    private final List<Step> steps = new ArrayList<>();
+    private final List<Write> writes = new ArrayList<>();
 
     private WriteOrder() {}
 
@@ -63,11 +63,11 @@ final class WriteOrder {
      * @param rows in the order of their arrival
      * @param unmet the conditions of a row that the database's rows don't meet
      */
-    static List<Step> of(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
+    static List<Write> of(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
         WriteOrder order = new WriteOrder();
         order.connect(rows, unmet);
         order.sort();
-        return order.steps;
+        return order.writes;
     }
 
     private void connect(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
@@ -157,7 +157,7 @@ final class WriteOrder {
     private void takeReady() {
         for (Node node = ready.poll(); node != null; node = ready.poll()) {
             node.settled = true;
-            steps.add(new Step(node.waiting, node.nulls));
+            writes.add(new Write(node.waiting, node.nulls));
             node.serves.forEach(this::remove);
         }
     }
