@@ -181,7 +181,8 @@ public final class JdbcTarget implements SinkTarget {
                     TargetCheck.described(config, open.database())
                             .stagingTables()
                             .settle(table -> true);
-                    return TargetCheck.rowsToReplace(config, open.database()).map(rows -> rows.begin(topic, open.rows()));
+                    return TargetCheck.rowsToReplace(config, open.database())
+                            .map(rows -> rows.begin(topic, open.rows()));
                 })
                 .orElse(null);
     }
@@ -232,7 +233,7 @@ public final class JdbcTarget implements SinkTarget {
                             log.origin().table(),
                             log.origin().key())));
             return byTable.values().stream()
-                    .<FormerRows>map(sealed -> new JdbcFormerRows(this, logs, sealed))
+                    .<FormerRows>map(former -> new JdbcFormerRows(this, logs, former))
                     .toList();
         });
     }

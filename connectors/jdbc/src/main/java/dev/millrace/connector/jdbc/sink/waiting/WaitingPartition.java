@@ -35,9 +35,9 @@ final class WaitingPartition {
         return identity != null && changes.containsKey(identity);
     }
 
-    private void count(WaitingRow row, int write) {
-        bytes += write * row.bytes;
-        if (row.identity != null && changes.merge(row.identity, write, Integer::sum) == 0) {
+    private void count(WaitingRow row, int sign) {
+        bytes += sign * row.bytes;
+        if (row.identity != null && changes.merge(row.identity, sign, Integer::sum) == 0) {
             changes.remove(row.identity);
         }
     }
