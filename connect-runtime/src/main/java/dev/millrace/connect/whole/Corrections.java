@@ -14,9 +14,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks ahead for a later record of a mirror's row that the target has refused. The sink then reads its input again without the rows
- * that are superseded up to there. All transactions up to the correction become one, so no reader of the target misses such a row.
- * This serves records outside steps, such as those of a first load. Task's thread only.
+ * Reads ahead in a partition for a correction: a later record with the key of a mirror's row that the target has refused. The sink then reads its input again,
+ * and skips the rows that later records supersede. All transactions up to the correction become one, so no reader of the target misses a skipped row. Only
+ * records outside steps need this, such as those of a first load. Task's thread only.
  */
 public final class Corrections {
 
@@ -33,12 +33,12 @@ public final class Corrections {
 
     private static final int KEY_OVERHEAD_BYTES = 128;
 
-    /** One reading, from a refused row to the end of the source batch that corrects it. */
+    /** One search in a partition, from a refused row to the end of the source batch that corrects it. */
     private static final class Search {
         final TopicPartition partition;
         final long start;
 
-        /** Counted from the start. */
+        /** The records that a later one with the same key replaces. Bit 0 is the record at {@link #start}. */
         final BitSet superseded = new BitSet();
 
         Map<ByteBuffer, Long> lastOffsets = new HashMap<>();
@@ -62,7 +62,7 @@ public final class Corrections {
                 return;
             }
             if (watchedBytes == 0 && record.offset() > start) {
-                superseded.set(0); // By compaction.
+                superseded.set(0); // Compaction has removed the refused record.
             }
             sourceBatch = SourceBatch.of(record);
             ByteBuffer key = ByteBuffer.wrap(record.key());
@@ -84,7 +84,7 @@ public final class Corrections {
         this.input = input;
     }
 
-    /** Notes a refused row. Returns false if its correction has not helped. */
+    /** Starts the search for a refused row's correction. Returns false if the row is known to be superseded already, so that another search can't help. */
     boolean await(TopicPartition partition, long offset) {
         if (search == null || search.start != offset || !search.partition.equals(partition)) {
             search = new Search(partition, offset);
@@ -126,7 +126,7 @@ public final class Corrections {
         return State.FOUND;
     }
 
-    /** Returns whether any row may be superseded. */
+    /** Returns whether a search has found a correction, so that {@link #isSuperseded} may be true for some record. */
     public boolean hasFound() {
         return !found.isEmpty();
     }
@@ -144,7 +144,7 @@ public final class Corrections {
         return false;
     }
 
-    /** Returns a record's own source batch, or that of the last correction after it. */
+    /** Returns a record's own source batch, or that of the last correction after it, so that both are written together. */
     @Nullable
     SourceBatch sourceBatchOf(ConsumerRecord<?, ?> record) {
         SourceBatch sourceBatch = SourceBatch.of(record);

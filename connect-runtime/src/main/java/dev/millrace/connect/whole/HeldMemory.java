@@ -29,12 +29,12 @@ public final class HeldMemory {
         sinks.addAndGet(difference);
     }
 
-    /** A small source batch stays whole while the large ones of other sinks fill the memory. */
+    /** Returns whether a source batch must be split for lack of memory. A small one stays whole, even while other sinks fill the memory. */
     boolean refuses(long sourceBatchBytes) {
         return used.get() > bytesMax && sourceBatchBytes > bytesMax / 16;
     }
 
-    /** Returns how far one sink reads ahead. These records are not converted yet, and take a quarter of their estimate. */
+    /** Returns the most bytes that one sink reads ahead. Those records are not converted yet, so they really take a quarter of their estimated size. */
     long aheadBytesMax() {
         return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, sinks.get())));
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt at a step: its passes, and the requests of the writer. Task's thread only. */
+/** One attempt at a step. The writer may put records off, and gets those again in a further pass over the step's input. Task's thread only. */
 public final class OpenStep implements SinkStep {
     private final int restarts;
     private final boolean hasPlainInput;
@@ -45,7 +45,7 @@ public final class OpenStep implements SinkStep {
         return due == null || due.contains(record);
     }
 
-    /** Returns whether this pass has all records, and notes none of them. */
+    /** Returns whether {@link #takes} can be skipped: this pass has all records, and their keys need not be noted. */
     public boolean takesAll() {
         return keys == null && due == null;
     }

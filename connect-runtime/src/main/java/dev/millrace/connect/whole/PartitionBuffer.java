@@ -12,17 +12,17 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** The held records of one partition, in their order. */
+/** Buffers the records of one partition that the consumer has returned and the connector has not got yet, in their order. */
 final class PartitionBuffer {
 
     static final long NONE = -1;
 
-    /** The estimated memory of a record in all its forms, up to the driver's. */
+    /** The estimated overhead of a record in all its forms: as consumed, as converted, and in the driver. */
     private static final int RECORD_BYTES = 1_000;
 
     private static final int BYTES_PER_BYTE = 4;
 
-    /** The high watermarks of all partitions, as of one step. */
+    /** The high watermarks of all partitions, and the turn of the task's loop in which they were looked up. */
     record Ends(long turn, Map<TopicPartition, Long> offsets) {
         long of(PartitionBuffer buffer) {
             return offsets.getOrDefault(buffer.partition, 0L);
@@ -31,13 +31,13 @@ final class PartitionBuffer {
 
     private record Held(ConsumerRecord<byte[], byte[]> record, long bytes) {}
 
-    /** Neighbours of one source batch, or of none. Never empty. */
+    /** Consecutive records that belong to the same source batch, or to none. Never empty. */
     static final class Run {
         final @Nullable SourceBatch sourceBatch;
         private final Deque<Held> records = new ArrayDeque<>(1);
         long bytes;
 
-        /** The first ends that were looked up after the run began. */
+        /** The first high watermarks looked up after this run began. All records of its source batch lie below them. */
         @Nullable
         Ends ends;
 
@@ -50,13 +50,13 @@ final class PartitionBuffer {
     final Deque<Run> runs = new ArrayDeque<>(1);
     long bytes;
 
-    /** The mirror of the last record, and the step in which that arrived. */
+    /** The mirror that wrote the last record, and the turn of the task's loop in which that record arrived. */
     @Nullable
     String mirror;
 
     long arrivalTurn = NONE;
 
-    /** The next offset to read while the buffer is parked. */
+    /** The next offset to read while this buffer is {@linkplain #park parked}; else {@link #NONE}. */
     long parkedAt = NONE;
 
     private Header[] lastHeaders = {};
@@ -66,13 +66,13 @@ final class PartitionBuffer {
         this.partition = partition;
     }
 
-    /** Neighbours share their equal headers, which are most of a small record. */
+    /** Buffers a record. It reuses the previous record's equal headers, since headers take most of a small record's memory. */
     void add(ConsumerRecord<byte[], byte[]> record, Corrections corrections) {
         Header[] headers = record.headers().toArray();
         long size = length(record.key()) + length(record.value());
         boolean differs = headers.length != lastHeaders.length;
         for (int i = 0; i < headers.length; i++) {
-            // Until both parts are read, a header keeps the buffer of its whole fetch.
+            // Until its key and value are read, a header keeps the memory of its whole fetch.
             String name = headers[i].key();
             byte[] value = headers[i].value();
             if (i < lastHeaders.length
@@ -137,7 +137,7 @@ final class PartitionBuffer {
         return !runs.isEmpty() && firstOffset() < end;
     }
 
-    /** Moves records of the first run to a list until they have this size or reach an end, and returns their size. */
+    /** Moves records of the first run to {@code released}, up to {@code wantedBytes} or the offset {@code end}. Returns the bytes moved. */
     long release(List<ConsumerRecord<byte[], byte[]>> released, long wantedBytes, long end) {
         Run run = runs.getFirst();
         long before = bytes;
@@ -152,7 +152,7 @@ final class PartitionBuffer {
         return before - bytes;
     }
 
-    /** Takes no more records, and drops those after the first one beyond a size. That one shows the buffer's next source batch. */
+    /** Stops taking records, and drops those beyond a size, to read them again later. One more record stays, to show which source batch comes next. */
     void park(long keptBytes) {
         Run run = runs.getLast();
         while (bytes - run.records.getLast().bytes() > keptBytes) {

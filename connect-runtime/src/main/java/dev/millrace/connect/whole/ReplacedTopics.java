@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 public final class ReplacedTopics {
     private static final long LOOK_MS = 100;
 
-    /** Topics that are complete with their records before these ends. */
+    /** Topics whose new rows are all written, and the end offsets that the sink must reach to have those rows. */
     public record Complete(Set<String> topics, Map<TopicPartition, Long> ends) {
         static final Complete NONE = new Complete(Set.of(), Map.of());
     }
 
-    /** The sources and jobs from which a sink's topics follow. */
+    /** The sources and jobs that write a sink's topics, directly or through other topics. */
     public interface Writers {
-        /** Returns null while they work on one of the topics. Leaves out the topics that depend on a halted one. */
+        /** Returns the complete topics; null while a writer still fills one. Leaves out the topics that depend on a halted source or job. */
         @Nullable
         Complete look(Set<String> topics);
     }

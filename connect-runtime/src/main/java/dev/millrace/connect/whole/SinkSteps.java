@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * before its position is announced. Topics without positions pass through {@link WholeTransactions} between the steps. Task's thread only.
  */
 public final class SinkSteps {
-    /** The task's side. */
+    /** The operations of the sink task that the steps need. */
     public interface Host {
         /** Goes back in a partition, and drops its records that are not delivered. */
         void seek(TopicPartition partition, long offset);
 
-        /** Pauses partitions, and resumes those of the call before. */
+        /** Pauses exactly these partitions, and resumes the others that an earlier call has paused. */
         void hold(Set<TopicPartition> partitions);
 
         /** Returns false while the task has yet to get partitions of these topics. */
@@ -35,28 +35,25 @@ public final class SinkSteps {
     private enum Phase {
         /** No records are due. */
         IDLE,
-        /**
-         * The first batch is read. A small step then has no other. A large one shows all new tables in it, since creating a table ends the
-         * transaction in some databases.
-         */
+        /** The first batch is being read. It has a record of each new table, since creating a table later would end the transaction in some databases. */
         GATHERING,
-        /** The step has no end yet. It gets one at the first position that covers its records. */
+        /** The step is being written before its end is known. It will end at the first position that covers its records. */
         STREAMING,
         WRITING,
-        /** The writer has split the step, so the records up to the ends come outside any step. */
+        /** The writer can't write the step as one transaction, so its records are delivered as plain batches. */
         IN_PARTS
     }
 
     /** Limits the delay of other topics while records wait for their position. */
     private static final long WAIT_MS_MAX = 10;
 
-    /** After so many such waits, the task waits in its polls. A consumer whose polls never wait may not get through a rebalance. */
+    /** After so many waits for a position, the task waits in its polls instead. A consumer whose polls never wait may not get through a rebalance. */
     private static final int WAITS_MAX = 50;
 
     /** A step that gets no records for this long is rolled back, since a task that has lost its brokers keeps its successor's rows locked. */
     private static final long SILENCE_MS_MAX = 30_000;
 
-    /** After this time without records, ends are compared with their partitions, and a streaming step makes way for other tables. */
+    /** After this time without records, the step checks that its end offsets still exist, and a streaming step gives way to waiting tables. */
     private static final long STALL_MS = 2_000;
 
     /** After this time without records, a task {@linkplain #rest rests} between its polls. */
@@ -79,25 +76,25 @@ public final class SinkSteps {
     private Phase phase = Phase.IDLE;
     private @Nullable OpenStep step;
 
-    /** While a step is streaming, the goal that it has started from. */
+    /** The position at which the step ends. While a step is streaming, the position that it has started from. */
     private Goal goal = Goal.NONE;
 
-    /** The ends up to which records are released. */
+    /** The end offsets up to which buffered records go to the writer. */
     private Map<TopicPartition, Long> ends = Map.of();
 
     /** The first offsets of the step. */
     private final Map<TopicPartition, Long> starts = new HashMap<>();
 
-    /** The offsets that the step has reached while streaming, and those of the last such step that was given up. None streams before those. */
+    /** The offsets that the streaming step has reached, and those of the last one that was given up. No step streams again until a position covers those. */
     private final Map<TopicPartition, Long> streamed = new HashMap<>();
 
     private Map<TopicPartition, Long> givenUp = Map.of();
     private @Nullable Map<TopicPartition, Long> failedEnds;
 
-    /** Whether the writer may hold records of no step. An empty batch has them written. */
+    /** Whether the writer may still hold records from outside a step. An empty batch makes it write them before the next step opens. */
     private boolean needsFlush;
 
-    /** The ends of the plain topics during or after a step that pauses them, and the time until which those count. */
+    /** The end offsets of the topics without positions, which a step pauses. After a large step, they may catch up to these until {@link #plainUntilMs}. */
     private Map<TopicPartition, Long> plainEnds = Map.of();
 
     private long plainUntilMs;
@@ -131,7 +128,7 @@ public final class SinkSteps {
         return goal.completed();
     }
 
-    /** Returns whether the task has stepped or replaced topics. */
+    /** Returns whether any of the task's topics is delivered in steps, or is being replaced. */
     public boolean hasTopics() {
         return !goals.topics().isEmpty() || !replaced.names().isEmpty();
     }
@@ -146,7 +143,7 @@ public final class SinkSteps {
         }
     }
 
-    /** Returns the offsets that no commit may pass. */
+    /** Returns the first offsets of the open step. The task must not commit beyond them, since the step may be rolled back. */
     public Map<TopicPartition, Long> starts() {
         return starts;
     }
@@ -170,7 +167,7 @@ public final class SinkSteps {
         }
     }
 
-    /** Waits if records lack only their position, and returns how long the next poll may wait. */
+    /** Waits briefly for a new position if buffered records can't be written without one. Returns how long the next poll may wait. */
     public long awaitPosition(long timeoutMs) {
         long waitMs = Math.min(timeoutMs, WAIT_MS_MAX);
         if (phase != Phase.IDLE || !buffers.isHolding()) {
@@ -256,8 +253,8 @@ public final class SinkSteps {
     }
 
     /**
-     * Looks for the end of a streaming step, and returns false if the step has to make way. Other tables wait for it only as long as it had
-     * worked before them, which is the time that a rollback loses.
+     * Looks for a position that ends the streaming step. Returns false if the step must be rolled back because other tables have waited too long: longer than the
+     * step had run when their wait began, which is the work that the rollback loses.
      */
     private boolean followStream(long nowMs) {
         Set<String> topics = goals.topics();
@@ -278,7 +275,7 @@ public final class SinkSteps {
         return goals.topics().containsAll(topics) && (phase == Phase.WRITING || nowMs - patienceMs < othersWaitSinceMs);
     }
 
-    /** Goes on to the newest position if the chosen one is void, or out of reach. Returns false if the step has to start over for that. */
+    /** Moves the goal to the newest position if the chosen one has expired or can't be reached. Returns false if the step must then start over. */
     private boolean renewGoal(long nowMs) {
         if (phase == Phase.IDLE) {
             return true;
@@ -342,7 +339,7 @@ public final class SinkSteps {
         return step;
     }
 
-    /** Does what the writer has asked for in a batch of the step. Returns whether it is to get the same batch again. */
+    /** Carries out the writer's request after a batch: split, restart, another pass, or finish. Returns whether the writer gets the same batch again. */
     public boolean onWritten(OpenStep written, long nowMs) {
         if ((written.splitReason != null || written.wantsRestart) && !streamed.isEmpty()) {
             giveUp();
@@ -387,7 +384,7 @@ public final class SinkSteps {
         abandon();
     }
 
-    /** Abandons the step. If it has streamed, its records wait for their position. */
+    /** Abandons the step. The records that it has streamed come again only when a position covers them. */
     private void giveUp() {
         givenUp = streamed.isEmpty() ? givenUp : Map.copyOf(streamed);
         abandon();
@@ -407,7 +404,7 @@ public final class SinkSteps {
         hasMore = buffers.isHolding();
     }
 
-    /** Call it before the task moves in its partitions for another reason. A split step goes on. */
+    /** Abandons the open step before the task seeks for a reason of its own. A step that is written in parts goes on. */
     public void beforeSeek() {
         if (phase != Phase.IN_PARTS) {
             abandon();
@@ -420,7 +417,7 @@ public final class SinkSteps {
         goals.onRebalance();
     }
 
-    /** Notes that the writer has thrown. Returns the least pause, which keeps the attempts at a large step from occupying the target. */
+    /** Gives the step up after the writer has thrown. Returns the least pause before a retry, so that a large failing step does not keep the target busy. */
     public long onFailure(long nowMs) {
         if (step == null) {
             return 0;
@@ -438,7 +435,7 @@ public final class SinkSteps {
         return failedEnds != null;
     }
 
-    /** Returns whether the failed step had all records that there are. */
+    /** Returns whether the failed step ended at the newest position, so that no later record can correct it yet. */
     public boolean hasFailedAtNewest() {
         return failedEnds != null
                 && failedEnds.equals(goals.positions().newest(goals.topics()).ends());

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Names the records that a target applies together: whole transactions of a mirror's source, or one commit of a query with row ids. */
+/** A numbered batch of a mirror's source transactions, or one commit of a query with row ids. A target applies all its records together. */
 record SourceBatch(String mirror, long number) {
 
     /** Returns null for a record without a valid number. */

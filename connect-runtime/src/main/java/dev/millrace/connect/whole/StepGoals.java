@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class StepGoals {
     private static final Logger LOG = LoggerFactory.getLogger(StepGoals.class);
 
-    /** @param completed the replaced topics that have all their rows before the ends */
+    /** The end of a step: a position, the end offsets to write up to, and the replaced topics that have all their rows before those offsets. */
     record Goal(Position position, Map<TopicPartition, Long> ends, Set<String> completed) {
         static final Goal NONE = new Goal(new Position(0, Map.of(), Map.of()), Map.of(), Set.of());
 
@@ -45,7 +45,7 @@ final class StepGoals {
     private boolean isOutdated;
     private boolean hasLostEnds;
 
-    /** The partitions of the last goal for which the task had all its input. */
+    /** The partitions of the last goal for which {@link SinkSteps.Host#hasAll} was true. A goal with the same partitions needs no new check. */
     private @Nullable Set<TopicPartition> checked;
 
     StepGoals(WholeTransactions whole, @Nullable Positions positions, ReplacedTopics replaced, SinkSteps.Host host) {
@@ -86,7 +86,7 @@ final class StepGoals {
         }
     }
 
-    /** Sorts the buffers by the kinds of their topics, and returns whether there may be a new goal. */
+    /** Decides again which topics are delivered in steps, and warns of tables that are held back. Returns whether there may be a new goal. */
     boolean refresh() {
         if (syncedTopics.isEmpty() || (version != null && version == positions().version())) {
             return !replaced.names().isEmpty();
@@ -118,7 +118,7 @@ final class StepGoals {
         }
     }
 
-    /** Has the next {@link #refresh} look again. */
+    /** Makes the next {@link #refresh} read the positions, even if they have not changed. */
     void invalidate() {
         version = null;
     }
@@ -143,7 +143,7 @@ final class StepGoals {
         return hasLostEnds ? reachable(goal) : goal;
     }
 
-    /** Leaves the replaced topics out until they are complete, and the position has reached that point. */
+    /** Returns the goal while topics are being replaced. It leaves them out until they are complete, and the position includes all their rows. */
     private Goal replacing(Position position, long nowMs) {
         ReplacedTopics.Complete complete = replaced.complete(nowMs);
         Map<TopicPartition, Long> needed = new HashMap<>(complete.ends());
@@ -161,7 +161,6 @@ final class StepGoals {
         return new Goal(position, ends, completed);
     }
 
-    /** See {@link SteppedBuffers#reachable}. */
     Goal reachable(Goal goal) {
         Map<TopicPartition, Long> ends = whole.stepped().reachable(goal.ends);
         hasLostEnds = !ends.equals(goal.ends);

@@ -23,7 +23,7 @@ final class SteppedBuffers {
     private final Corrections corrections;
     private final Consumer<String> onChanges;
 
-    /** @param onChanges takes each topic that has a mirror's changes */
+    /** @param onChanges is called with each topic whose records belong to a mirror's source batches */
     SteppedBuffers(
             WholeTransactions.Input input, HeldMemory memory, Corrections corrections, Consumer<String> onChanges) {
         this.input = input;
@@ -32,7 +32,7 @@ final class SteppedBuffers {
         this.onChanges = onChanges;
     }
 
-    /** Takes the buffers of stepped topics from the plain ones, and gives the others back. Returns whether any has moved. */
+    /** Moves the buffers of stepped topics here from {@code plain}, and those of other topics back. Returns whether any buffer has moved. */
     boolean exchange(Map<TopicPartition, PartitionBuffer> plain, Predicate<String> isStepped) {
         boolean hasMoved = false;
         for (PartitionBuffer buffer : Stream.concat(plain.values().stream(), buffers.values().stream())
@@ -67,7 +67,7 @@ final class SteppedBuffers {
         return buffers.values().stream().anyMatch(buffer -> buffer.firstOffset() >= 0);
     }
 
-    /** Takes the polled records of these buffers, and returns the others. Those before the ends go straight into the batch if none is held. */
+    /** Buffers the polled records of stepped partitions, and returns the others. Records that are due skip an empty buffer, and go into {@code batch}. */
     ConsumerRecords<byte[], byte[]> take(
             ConsumerRecords<byte[], byte[]> polled,
             Map<TopicPartition, Long> ends,
@@ -98,7 +98,7 @@ final class SteppedBuffers {
         return buffers.values().stream().allMatch(buffer -> Math.max(0, buffer.position(input)) >= buffer.endIn(ends));
     }
 
-    /** Returns the ends with 0 for each that its partition does not have, as when a topic was created again while its writer is stopped. */
+    /** Returns the ends, with 0 for any beyond its partition's high watermark. That happens when a topic is recreated while its writer is stopped. */
     Map<TopicPartition, Long> reachable(Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Long> watermarks = Objects.requireNonNullElse(input.highWatermarks(buffers.keySet()), ends);
         Map<TopicPartition, Long> kept = new HashMap<>(ends);
@@ -118,12 +118,12 @@ final class SteppedBuffers {
                 .sum();
     }
 
-    /** Returns whether a partition with records before its end is still at its beginning. */
+    /** Returns whether the consumer has yet to read the first record of a partition that has records in this step. */
     boolean lacksFirstRecord(Map<TopicPartition, Long> ends) {
         return buffers.values().stream().anyMatch(buffer -> buffer.endIn(ends) > 0 && buffer.position(input) <= 0);
     }
 
-    /** @param isFirst whether the batch gets a record of each buffer, even if it is full */
+    /** Moves records before the ends into a batch until it is full. The first batch of a step still gets a record of each partition. */
     void release(
             Map<TopicPartition, Long> ends,
             Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch,
@@ -139,7 +139,7 @@ final class SteppedBuffers {
         }
     }
 
-    /** Reads on in the buffers that the ends need, and parks those that are far beyond them. */
+    /** Resumes the partitions that the step needs, and parks those whose records beyond the ends exceed their share of the memory. */
     void steer(Map<TopicPartition, Long> ends) {
         long share = memory.shareOf(buffers.values());
         for (PartitionBuffer buffer : buffers.values()) {

@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}s, in the order of their numbers.
- * It does so for the topics without positions; {@link SinkSteps} leads the others.
+ * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}es, in the order of their numbers. It does so for the topics
+ * without positions; {@link SinkSteps} leads the others.
  *
- * <p>A consumer sees a source batch's first record only after all of them are written. They thus lie below the high watermarks that are
- * looked up afterwards. The source batch is whole when each partition has reached its watermark or shows another source batch. Only held records
- * decide, so a rewind or a number that goes back needs no care.
+ * <p>A consumer sees the first record of a source batch only after all its records are written. So they all lie below the high watermarks that are looked up
+ * afterwards. A source batch is whole when each partition has reached its watermark or shows another source batch. Only buffered records decide this, so a seek
+ * or a number that goes back needs no special care.
  *
- * <p>A partition that is far ahead is parked: the consumer moves to its end, and comes back later. With a pause, the consumer would keep
- * a whole fetch for each partition. Task's thread only.
+ * <p>A partition that is far ahead is parked: the consumer seeks to its end, and comes back later. With a pause, the consumer would keep a whole fetch for each
+ * partition. Task's thread only.
  */
 public final class WholeTransactions {
 
@@ -72,7 +72,7 @@ public final class WholeTransactions {
     private final Map<TopicPartition, PartitionBuffer> buffers = new LinkedHashMap<>();
     private final SteppedBuffers stepped;
 
-    /** The last source batch of each mirror that was too large. */
+    /** For each mirror, the last source batch that was too large for the memory, and is delivered in parts. */
     private final Map<String, SourceBatch> inParts = new HashMap<>();
 
     private final Set<String> topics = new HashSet<>();
@@ -83,7 +83,7 @@ public final class WholeTransactions {
     private boolean hasPartitions;
     private boolean holding;
 
-    /** Keeps the task from spinning while a source batch waits for an open transaction. */
+    /** Limits {@link #keepFetchesShort}, so that the task does not spin while a source batch waits for an open transaction. */
     private int readsAheadLeft;
 
     private long turn;
@@ -105,7 +105,7 @@ public final class WholeTransactions {
         return corrections;
     }
 
-    /** Notes a row that the target has refused. Returns whether it is a mirror's, whose correction may come. */
+    /** Starts the search for a later version of a row that the target has refused. Returns false if none can help, as for a row that no mirror wrote. */
     public boolean awaitCorrection(TopicPartition partition, long offset) {
         PartitionBuffer buffer = buffers.get(partition);
         return (buffer == null ? stepped.get(partition) != null : buffer.mirror != null)
@@ -140,7 +140,7 @@ public final class WholeTransactions {
         stepped.onSeek(partition);
     }
 
-    /** Moves the buffers whose topics have got or lost their positions, and returns the topics that have some. */
+    /** Moves the buffers of topics that have gained or lost their positions to or from {@link #stepped}. Returns the stepped topics. */
     Set<String> sortBuffers(Predicate<String> isStepped) {
         holding |= stepped.exchange(buffers, isStepped);
         return steppedTopics();
@@ -173,7 +173,7 @@ public final class WholeTransactions {
         return first >= 0;
     }
 
-    /** Moves the consumer back to the records of a poll that nothing has taken. */
+    /** Moves the consumer back to the first records of a poll, so that the next poll returns them again. */
     public void unread(ConsumerRecords<byte[], byte[]> polled) {
         polled.partitions()
                 .forEach(each -> input.seek(each, polled.records(each).get(0).offset()));
@@ -185,7 +185,7 @@ public final class WholeTransactions {
         return buffer == null ? PartitionBuffer.NONE : buffer.firstOffset();
     }
 
-    /** Returns a view of the topics that have had a mirror's changes. */
+    /** Returns a live view of the topics in which a mirror's source batches have been seen. */
     public Set<String> topics() {
         return Collections.unmodifiableSet(topics);
     }
@@ -198,7 +198,7 @@ public final class WholeTransactions {
         return holding || stepped.isHolding();
     }
 
-    /** Returns whether the last batch was full. The next step must then come without a poll. */
+    /** Returns whether the last batch was full, so that {@link #next} must be called again without a poll. */
     public boolean hasMore() {
         return holding && batchBytes >= BATCH_BYTES;
     }
@@ -243,7 +243,7 @@ public final class WholeTransactions {
         }
     }
 
-    /** Returns whether it has released records. */
+    /** Adds the next records that are ready to the batch. Returns false if none are ready. */
     private boolean releaseNext() {
         if (release(null, BATCH_BYTES)) {
             return true;
@@ -328,14 +328,14 @@ public final class WholeTransactions {
         if (!buffer.runs.isEmpty()) {
             return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
-        // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
+        // A plain copy can become a mirror, so only a recent record proves that a topic is not the mirror's.
         return !input.isPaused(buffer.partition)
                 && (buffer.mirror == null
                         ? buffer.arrivalTurn < limits.turn()
                         : buffer.mirror.equals(sourceBatch.mirror()));
     }
 
-    /** Asks the brokers at most once in a step. */
+    /** Returns the high watermarks, or null if the brokers don't answer. It asks them at most once in a turn of the task's loop. */
     private @Nullable Ends currentEnds() {
         if (askedTurn != turn) {
             askedTurn = turn;
@@ -369,7 +369,7 @@ public final class WholeTransactions {
         keepFetchesShort();
     }
 
-    /** A consumer fetches in advance. If all partitions are at their ends then, parked ones must wait for that fetch to time out. */
+    /** Resumes a parked partition when all others are almost read. The consumer would otherwise send an empty fetch, and wait for its timeout. */
     private void keepFetchesShort() {
         Ends known = ends;
         if (known == null) {

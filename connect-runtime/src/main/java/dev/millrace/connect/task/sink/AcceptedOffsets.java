@@ -13,9 +13,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the last record that a sink task has accepted in each partition, also in the metadata of its commits. A commit lies further
- * on, behind transaction markers and filtered records. So only this offset tells whether a connector that stores its own has gone back
- * over records, as after a restore of its database. One thread.
+ * Remembers the last record that a sink task has accepted in each partition, also in the metadata of its commits. The committed offset can't tell this, since it
+ * also passes transaction markers and filtered records. The worker needs it to see whether a connector that stores its own offsets has gone back over real
+ * records, as after a restore of its database. One thread.
  */
 final class AcceptedOffsets {
 
@@ -65,7 +65,7 @@ final class AcceptedOffsets {
         return confirmedEnds.getOrDefault(partition, 0L);
     }
 
-    /** Notes an offset that the connector has confirmed, and adds the end of its records to the metadata. */
+    /** Notes an offset that the connector has confirmed. Returns it with the offset after the last accepted record in its metadata. */
     OffsetAndMetadata confirm(TopicPartition partition, OffsetAndMetadata offset) {
         Long accepted = ends.get(partition);
         if (accepted != null && accepted <= offset.offset()) {

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the record that fails a sink's writes, by halving. Records stay in order, and a dead letter is acknowledged before
- * any later record is written: a connector that stores its own offsets never comes back to it. Task's thread only.
+ * Finds the record that fails a sink's writes, by halving. Records stay in order, and a dead letter is acknowledged before any later record is written, since a
+ * connector that stores its own offsets never comes back to it. Task's thread only.
  *
- * <p>For the same reason, a later record cannot be used to test the target. An outage that {@link dev.millrace.connect.task.Outages} does not
- * recognize is limited instead: after some dead letters in a row, the next record is retried until it is written.
+ * <p>So a later record can't be used to test whether the target is down. An outage that {@link dev.millrace.connect.task.Outages} does not recognize would make
+ * dead letters of all records. To limit that, after some dead letters in a row, the next record is retried until it is written.
  */
 final class BadRecordSearch {
 
@@ -38,10 +38,10 @@ final class BadRecordSearch {
     private final SinkOffsets offsets;
     private final TaskClock clock;
 
-    /** The offsets after the finished records. A connector may go back and skip records, which proves nothing. */
+    /** The offsets after the records that are written or given up. A connector may go back and skip those, which must not count as a successful write. */
     private final Map<TopicPartition, Long> finished = new HashMap<>();
 
-    /** The number of next records that include the bad one. */
+    /** The bad record is among this many next records. */
     private long suspects;
 
     private int consecutive;
@@ -86,7 +86,7 @@ final class BadRecordSearch {
     }
 
     /**
-     * Writes half of the suspects, and returns the milliseconds to wait before the next step.
+     * Writes half of the suspects, and returns the milliseconds to wait before the next call.
      *
      * @throws RetriableException when the connector asks for the same records again
      */
@@ -148,7 +148,7 @@ final class BadRecordSearch {
         if (!instance.mayBlameRecord(error)) {
             throw instance.failure(error);
         }
-        instance.replace(offsets.partitions()); // Many connectors fail here in an outage, before a record is blamed.
+        instance.replace(offsets.partitions()); // In an outage this often fails, so no record is blamed.
         suspects = part.size();
         if (part.size() > 1) {
             return 0;

@@ -13,27 +13,27 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the offsets of a sink's latest dead letters, also in the metadata of its commits. A search reads them again, and
- * so does a connector that stores its own offsets after a restart. They would get a second letter, or after a fix be
- * written and then replayed too. Task's thread only.
+ * Remembers the offsets of a sink's latest dead letters, also in the metadata of its commits, so that these records are skipped when read again. That happens in
+ * a search for a bad record, and when a connector that stores its own offsets restarts. Otherwise they would become dead letters twice, or after a fix be both
+ * written and replayed. Task's thread only.
  */
 final class DeadOffsets {
 
     private static final int RANGES_MAX = 1_000;
 
-    /** A step may be read again as a whole, so more are kept until their offsets are committed. */
+    /** The limit for ranges whose offsets are not committed. It is higher, since a whole step may be read again. */
     private static final int UNCOMMITTED_RANGES_MAX = 100_000;
 
-    /** Fits the default of offset.metadata.max.bytes. */
+    /** So many ranges fit into a commit's metadata, with the broker's default for {@code offset.metadata.max.bytes}. */
     private static final int COMMITTED_RANGES_MAX = 50;
 
     private static final String PREFIX = "dead-letters=";
     private static final Pattern RANGE = Pattern.compile("(\\d{1,18})-(\\d{1,18})@(-?\\d{1,18})\\b");
 
-    /** By partition and first offset. */
+    /** The ranges of each partition, by their first offset. */
     private final Map<TopicPartition, NavigableMap<Long, Range>> ranges = new HashMap<>();
 
-    /** Adjacent offsets. A recreated topic has later timestamps there. */
+    /** Consecutive offsets of dead letters. The timestamp tells them from the records of a recreated topic, which are younger. */
     private record Range(long first, long last, long timestampMax) {}
 
     void add(ConsumerRecord<byte[], byte[]> record) {
@@ -63,13 +63,13 @@ final class DeadOffsets {
                 && record.timestamp() <= range.getValue().timestampMax();
     }
 
-    /** Returns whether a record at or after an offset may have a letter. */
+    /** Returns whether a record at or after an offset may be a dead letter. */
     boolean hasDeadLetterFrom(TopicPartition partition, long offset) {
         NavigableMap<Long, Range> known = ranges.get(partition);
         return known != null && !known.isEmpty() && known.lastEntry().getValue().last() >= offset;
     }
 
-    /** Adds the latest ranges to an offset without metadata. All letters must be acknowledged. */
+    /** Returns the offset with the latest ranges as its metadata. The broker must have acknowledged all their dead letters. */
     OffsetAndMetadata annotate(TopicPartition partition, OffsetAndMetadata offset) {
         NavigableMap<Long, Range> known = ranges.get(partition);
         if (known == null) {

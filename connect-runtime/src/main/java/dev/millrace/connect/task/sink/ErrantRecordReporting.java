@@ -63,7 +63,7 @@ final class ErrantRecordReporting implements ErrantRecordReporter {
             }
 
             @Override
-            @SuppressWarnings("NullAway") // As above.
+            @SuppressWarnings("NullAway") // Void has no other value than null.
             public Void get(long timeout, TimeUnit unit)
                     throws InterruptedException, ExecutionException, TimeoutException {
                 report.get(timeout, unit);

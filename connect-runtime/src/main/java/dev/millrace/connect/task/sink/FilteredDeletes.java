@@ -22,9 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps back the deletes of a mirror's rows that have not passed a sink's filter. The topic is the state: at a partition's first delete,
- * its earlier records pass the filter again. The metadata of the commits tells from which offset on the filter has been this one.
- * Task's thread only.
+ * Drops the deletes of a mirror's rows that a sink's filter has kept from the target. It stores no keys: at a partition's first delete, it reads the earlier
+ * records and filters them again. The metadata of the commits tells since which offset the present filter applies. Task's thread only.
  */
 final class FilteredDeletes {
 
@@ -36,7 +35,7 @@ final class FilteredDeletes {
         @Nullable
         WithheldKeys keys;
 
-        /** Whether the keys lack no record before the consumer's next one. */
+        /** Whether {@link #keys} reflects all records before the consumer's next one. */
         boolean isCurrent;
 
         Partition(long since) {

@@ -22,10 +22,10 @@ final class PatternSubscription {
     private static final long INTERVAL_MS_MIN = 1_000;
     private static final long INTERVAL_MS_MAX = 30_000;
 
-    /** A task reads the metadata of 2,000 partitions a second, some 100 KB. */
+    /** Sets the interval, so that a task reads the metadata of at most 2,000 partitions a second, some 100 KB. */
     private static final int PARTITIONS_PER_MS = 2;
 
-    /** After each look, the consumer checks all its partitions again. With many, it looks less often while none are added. */
+    /** Lengthens the interval for each assigned partition while none are added, since each refresh makes the consumer check them all. */
     private static final long MS_PER_ASSIGNED = 10;
 
     private static final long SETTLED_INTERVAL_MS_MAX = 20_000;
@@ -48,7 +48,6 @@ final class PatternSubscription {
         this.listener = listener;
     }
 
-    /** Subscribes if that is due. */
     void update(long nowMs) {
         if (nowMs < nextMs) {
             return;

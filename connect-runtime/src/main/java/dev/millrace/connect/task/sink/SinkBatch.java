@@ -38,7 +38,7 @@ final class SinkBatch {
     private final Corrections corrections;
     private final FilteredDeletes deletes;
 
-    /** Waits in place of {@link #records}, until one of them is needed. */
+    /** A poll in columnar form. It stands in for {@link #records} until a caller needs single records. */
     private @Nullable Columnar columnar;
 
     private record Columnar(FetchedBlock consumed, ColumnarSinkRecords rows) {}
@@ -112,7 +112,7 @@ final class SinkBatch {
         }
     }
 
-    /** Adds a record or gives it up. Returns false if it is dropped instead. */
+    /** Converts a record and adds it to the batch, or reports it as bad. Returns false if it is filtered out or superseded. */
     private boolean convert(
             TopicPartition partition, ConsumerRecord<byte[], byte[]> position, boolean replay, boolean first) {
         ConsumerRecord<byte[], byte[]> original = replay ? ReplayRecords.original(position) : position;
@@ -189,7 +189,7 @@ final class SinkBatch {
         return records;
     }
 
-    /** Returns a copy for the connector. It may hold the records for long, and only a report needs their consumed bytes. */
+    /** Returns the records for the connector's {@code put}. They keep their consumed bytes only if a report may need them, since it may hold them for long. */
     List<SinkRecord> toPut(@Nullable OpenStep step) {
         if (columnar != null && (step == null || step.takesAll())) {
             return columnar.rows();

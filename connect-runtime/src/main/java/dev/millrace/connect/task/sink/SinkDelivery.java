@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes a sink task's batches to the connector, and again after a failure that may pass. Task's thread only. */
+/** Passes a sink task's batches to the connector, and delivers them again after a retriable failure. Task's thread only. */
 final class SinkDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(SinkDelivery.class);
 
@@ -75,7 +75,7 @@ final class SinkDelivery {
         lookForCorrection();
     }
 
-    /** Ends a finite run whose last position has a row that the target refuses. */
+    /** Fails the task if the input has ended and the target still refuses a row of the last position, since no correction can come. */
     private void failWithoutCorrection() {
         boolean inputHasEnded = settings.counters().ledger().orders().inputEnd() != null;
         if (inputHasEnded
@@ -109,7 +109,7 @@ final class SinkDelivery {
     }
 
     void deliver() {
-        settings.errors().awaitReports(); // A connector that stores its own offsets commits them in put.
+        settings.errors().awaitReports(); // Await dead letters: put may store offsets past them.
         long waitMs = 0;
         boolean wasRetrying = redeliverAtMs > 0 || input.steps.isRetrying();
         try {
@@ -144,7 +144,7 @@ final class SinkDelivery {
         }
     }
 
-    /** The search for a bad record writes parts of batches, so it works outside steps. */
+    /** Delivers a batch of the open step. If a bad record has to be found, it splits the step, since the search writes parts of batches. */
     private void putStep() {
         for (OpenStep step = input.steps.step(); step != null; ) {
             input.context.setBatch(step, input.steps.completed());
@@ -187,7 +187,7 @@ final class SinkDelivery {
         input.batch.onAllAccepted();
     }
 
-    /** Completes replaced topics by an empty batch, once the connector has their records. */
+    /** For a connector without steps: signals by an empty batch that replaced topics are complete, once it has got all their records. */
     void completeWithoutStep(long nowMs) {
         ReplacedTopics.Complete complete = input.replaced.complete(nowMs);
         if (complete.topics().isEmpty()) {
@@ -234,7 +234,7 @@ final class SinkDelivery {
         input.pauses.rest(true);
     }
 
-    /** Returns a copy, since connectors change it. */
+    /** Returns the offsets to offer the connector for a commit: none within an open step. The map is a copy, since connectors change it. */
     Map<TopicPartition, OffsetAndMetadata> deliverable(Collection<TopicPartition> partitions) {
         if (redeliverAtMs == 0) {
             input.offsets.moveToPositions(partitions);

@@ -37,7 +37,7 @@ final class SinkInput implements WholeTransactions.Input {
         this.ports = ports;
     }
 
-    /** Call it before the first poll. */
+    /** Makes the consumer return its records in blocks, where the client's version allows it. Call it before the first poll. */
     void fetchBlocks(boolean forColumns) {
         blocks = ClientInternals.areKnown() ? BlockCollector.installIn(consumer) : null;
         if (blocks != null && forColumns && !ports.limitsPolls()) {
@@ -82,14 +82,14 @@ final class SinkInput implements WholeTransactions.Input {
         return pauses.isPausedByConnector(partition);
     }
 
-    /** The sink's own consumer would return the last stable offsets, which lag while a commit's markers are under way. */
+    /** Asks a second consumer. The sink's own would return the last stable offsets, which lag while a commit's markers are under way. */
     @Override
     public @Nullable Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions) {
         if (reader == null) {
             reader = ports.uncommittedReader().get();
         }
         if (!reader.assignment().equals(partitions)) {
-            reader.assign(partitions); // It keeps the leaders of assigned partitions only.
+            reader.assign(partitions); // A consumer caches the leaders of assigned partitions only.
         }
         try {
             Map<TopicPartition, Long> ends = reader.endOffsets(partitions, TIMEOUT);

@@ -54,19 +54,19 @@ final class SinkOffsetReset {
         }
     }
 
-    /** Notes that the connector has an offset of its own. */
+    /** Notes that the connector has sought an offset of its own, so that the reset policy has not decided where the partition begins. */
     void onSeek(TopicPartition partition, long offset) {
         if (offset > 0) {
             firstPositions.remove(partition);
         }
     }
 
-    /** Call it when the connector has opened its partitions. */
+    /** Warns of lost beginnings, or commits the start offsets that the policy has chosen. Call it when the connector has opened its partitions. */
     void onOpened() {
         if (policy.equals("earliest")) {
             firstPositions.forEach(this::warnOfBeginning);
         } else {
-            offsets.commitFirst(firstPositions.keySet()); // The next start would choose a later position.
+            offsets.commitFirst(firstPositions.keySet()); // Else a restart would choose later offsets.
         }
         firstPositions.clear();
     }
@@ -88,8 +88,8 @@ final class SinkOffsetReset {
                     ? truncated.divergentOffsets().get(partition)
                     : null;
             long passed = Math.max(position, offsets.committed(partition));
-            // A connector's own offset lies before the markers and filtered records that its group has passed.
-            // It may also be that of its last record, which our sinks read again to recognize their topic.
+            // Finds the first offset that the target lacks. A connector may be behind its group by markers, filtered
+            // records, or the last record, which our sinks read again to recognize their topic.
             long read = position < offsets.accepted().confirmedEnd(partition) - 1 ? position : passed;
             Set<TopicPartition> one = Set.of(partition);
             long start = requireNonNull(consumer.beginningOffsets(one).get(partition));

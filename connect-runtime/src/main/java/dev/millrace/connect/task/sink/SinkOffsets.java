@@ -45,7 +45,7 @@ final class SinkOffsets {
     /** The metadata of this task's last commits. New dead letters change it, also while the offset stays. */
     private final Map<TopicPartition, String> committedMetadata = new HashMap<>();
 
-    /** The partitions whose offset in {@link #committed} is not the group's. */
+    /** The partitions whose offset in {@link #committed} is not stored in the consumer group yet. */
     private final Set<TopicPartition> notInGroup = new HashSet<>();
 
     private final Map<TopicPartition, Long> safe = new HashMap<>();
@@ -154,7 +154,7 @@ final class SinkOffsets {
         ends.forEach((partition, end) -> safe.put(partition, end.offset()));
     }
 
-    /** Returns the most records that are read but not known to be written. */
+    /** Returns an upper bound for the number of records that are read but not known to be written. */
     long unconfirmed() {
         Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>(delivered);
         ends.putAll(read);
@@ -190,10 +190,7 @@ final class SinkOffsets {
         return Map.copyOf(safe);
     }
 
-    /**
-     * Moves to the consumer's positions, when all returned records are delivered. That includes transaction markers, which
-     * the consumer skips.
-     */
+    /** Advances the delivered offsets to the consumer's positions, past any transaction markers. Call it only when all polled records are delivered. */
     void moveToPositions(Collection<TopicPartition> partitions) {
         delivered(partitions).forEach((partition, upTo) -> {
             long position = position(partition, upTo.offset());
@@ -239,7 +236,7 @@ final class SinkOffsets {
 
     /** Marks partitions whose offsets the connector stores itself. */
     void keptByConnector(Collection<TopicPartition> partitions) {
-        // The records are not safe: a connector also returns no offsets while its first writes are under way.
+        // These records are not safe yet: a connector also returns no offsets during its first writes.
         delivered(partitions).forEach((partition, upTo) -> committed.put(partition, upTo.offset()));
         notInGroup.addAll(partitions);
     }
@@ -285,7 +282,7 @@ final class SinkOffsets {
         Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();
         offsets.forEach((partition, offset) -> {
             OffsetAndMetadata limit = delivered.get(partition);
-            OffsetAndMetadata annotated = offset.metadata().isEmpty() // Else the connector uses it.
+            OffsetAndMetadata annotated = offset.metadata().isEmpty() // Other metadata is the connector's own.
                     ? accepted.confirm(partition, deletes.annotate(partition, dead.annotate(partition, offset)))
                     : offset;
             if (limit == null) {
@@ -308,8 +305,8 @@ final class SinkOffsets {
     }
 
     /**
-     * A sink for tables may start at its last written record, to recognize its topic. That record may have expired, and would count as lost if
-     * the group went back to it. Any other plugin gets the commit that it asks for, as on Kafka Connect.
+     * Returns whether a table sink has only gone back to its last written record, to recognize its topic. The group's offset then stays: that record may have
+     * expired, and would count as lost. Any other plugin gets the commit that it asks for, as on Kafka Connect.
      */
     private boolean rereadsLastRecord(TopicPartition partition, long offset) {
         return isTableSink && offset == accepted.confirmedEnd(partition) - 1 && offset < committed(partition);

@@ -46,7 +46,7 @@ final class SinkPolling implements SinkSteps.Host {
     /** Limits how long a request of the connector or the user goes unnoticed. */
     static final long POLL_MS_MAX = 500;
 
-    /** The same near the end of the input. Waking the consumer instead could break off a commit or a rebalance. */
+    /** Replaces {@link #POLL_MS_MAX} near the end of the input. Waking the consumer instead could break off a commit or a rebalance. */
     private static final long POLL_NEAR_END_MS_MAX = 20;
 
     final PausedPartitions pauses;
@@ -176,7 +176,7 @@ final class SinkPolling implements SinkSteps.Host {
             return consumer.poll(timeout);
         } catch (OffsetOutOfRangeException e) {
             try {
-                // The policy applies to the first offset that the connector lacks.
+                // Go back to any unwritten records first, so that the reset starts from the connector's offset.
                 if (e.partitions().stream().anyMatch(steps.starts()::containsKey)) {
                     steps.abandon();
                 } else if (e.partitions().stream().noneMatch(whole::unread)) {
@@ -225,7 +225,7 @@ final class SinkPolling implements SinkSteps.Host {
     }
 
     private boolean replace(Set<String> topics) {
-        // The source of a trimmed copy waits for its sink, so that sink can't wait for the source.
+        // A copy that trims its topics makes its source wait for the sink, so the sink must not wait in turn.
         boolean wouldBlock = context.wantsWholeTransactions()
                 && settings.counters().ledger().orders().lossRefusal() != null;
         boolean isPossible = !wouldBlock && (subscription.isSole() || subscription.canBecomeSole());

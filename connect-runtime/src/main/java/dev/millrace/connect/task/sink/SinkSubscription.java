@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a sink task in its group, and gets it all partitions while its tables have to change together. Task's thread only. */
+/** Subscribes a sink task, and requests all partitions for it while its tables must change in one transaction. Task's thread only. */
 final class SinkSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(SinkSubscription.class);
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A consumer finds a new topic within this time, unless another program in its group has it. */
+    /** The longest wait for a new topic's partitions. If they don't come in this time, another program in the consumer group has them. */
     private static final long DISCOVERY_MS_MAX = 35_000;
 
     private final Consumer<byte[], byte[]> consumer;

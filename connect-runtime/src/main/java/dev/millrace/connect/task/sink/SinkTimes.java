@@ -15,7 +15,7 @@ final class SinkTimes {
     private static final long INTERVAL_MS = 500;
     private static final long INTERVAL_MS_PER_PARTITION = 1;
 
-    /** An offset that lies before each position. */
+    /** An offset before all positions, for a partition of which nothing counts as written. */
     private static final long NOTHING = -1;
 
     private final SinkPolling input;
@@ -30,7 +30,7 @@ final class SinkTimes {
         this.counters = counters;
     }
 
-    /** During a rebalance, the last times stay. */
+    /** Sets whether the task has its partitions. During a rebalance it has not, and the last published times stay. */
     void setAssigned(boolean hasItsPartitions) {
         isAssigned = hasItsPartitions;
     }

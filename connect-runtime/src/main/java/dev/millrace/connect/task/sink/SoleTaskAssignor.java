@@ -20,7 +20,7 @@ import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Gives all partitions of a sink to one task while any task asks for that. Otherwise the consumer's usual assignor decides. It has that one's
+ * Gives all partitions of a sink to one task while any task asks for that. Otherwise the consumer's usual assignor decides. This assignor goes by the usual one's
  * name, so that workers of earlier releases can be in the same group. Task's thread only.
  */
 public final class SoleTaskAssignor implements ConsumerPartitionAssignor, Configurable {
@@ -31,13 +31,13 @@ public final class SoleTaskAssignor implements ConsumerPartitionAssignor, Config
 
     /** The state that a task shares with its assignor. */
     public static final class Wish {
-        /** The class of the usual assignor; empty in a consumer without this one. */
+        /** The class of the usual assignor; empty if the consumer has no {@link SoleTaskAssignor}. */
         String usual = "";
 
         boolean isWanted;
         boolean isGranted;
 
-        /** Whether the consumer has this assignor, and has not asked in its last rebalance. */
+        /** Whether asking for all partitions may help: the consumer has this assignor, and did not ask in its last rebalance. */
         boolean canAsk;
 
         public Wish(int tasks) {
@@ -100,7 +100,7 @@ public final class SoleTaskAssignor implements ConsumerPartitionAssignor, Config
                 .collect(Collectors.toCollection(HashSet::new));
         Map<String, Assignment> assignments = new HashMap<>();
         members.forEach((member, other) -> {
-            other.ownedPartitions().forEach(free::remove); // It gives them up, and then starts another rebalance.
+            other.ownedPartitions().forEach(free::remove); // The member revokes them, and rebalances again.
             assignments.put(member, new Assignment(List.of()));
         });
         assignments.put(sole, new Assignment(List.copyOf(free), ALL.duplicate()));

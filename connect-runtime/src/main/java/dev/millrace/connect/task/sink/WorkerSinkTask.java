@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a sink task step by step: consume, convert and transform, deliver to the connector, commit the offsets that the
- * connector confirms. The task's thread calls {@link #step} until the task ends; rebalance callbacks run within a step.
+ * Runs the loop of a sink task: consume, convert and transform, deliver to the connector, commit the offsets that the
+ * connector confirms. The task's thread calls {@link #step} until the task ends; rebalance callbacks run within that call.
  *
  * <p>Offsets equal Kafka Connect's, with one exception: when all records are delivered, {@code preCommit} receives the
  * consumer's position instead of the last record's offset plus one. The two differ when a partition ends in transaction
@@ -94,7 +94,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         instance.start();
         input.onStarted();
         consumer.metrics().forEach((name, metric) -> {
-            // A consumer retries silently. Its heartbeats are answered also while it fetches nothing.
+            // A consumer retries silently, so count its responses. Heartbeats keep them coming while it is idle.
             if (name.name().equals("response-total") && name.group().equals("consumer-metrics")) {
                 vitals.watch(Vitals.SILENT_BROKERS, () -> ((Number) metric.metricValue()).longValue());
             }
@@ -108,8 +108,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     }
 
     /**
-     * Abandons a task that did not stop in time: its offsets are committed no more, and waits for the broker end. Its
-     * consumer stays a member of the group and keeps its partitions from other instances. Any thread.
+     * Abandons a task that did not stop in time: it commits no more offsets, and stops waiting for the broker. Its consumer stays a member of the group and keeps
+     * its partitions from other instances. Any thread.
      */
     public void abandon() {
         offsets.abandon();
@@ -171,7 +171,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         return outcome == Outcome.RECORDS || outcome == Outcome.HELD;
     }
 
-    /** Has the connector finish its output and commits, as soon as all its tasks have read their input. */
+    /** Reports how far the task has read. Once all tasks have reached the end of the input, flushes the connector and commits. */
     private void approach(InputEnd end, long nowMs) {
         notePositions(end);
         if (!end.equals(flushed) && end.isReached() && delivery.flush()) {
@@ -221,8 +221,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             return;
         }
         input.rewind();
-        settings.errors().awaitReports(); // Connectors also report records while they flush.
-        // A connector that accepts a record may only hold it.
+        settings.errors().awaitReports(); // Connectors also report bad records in preCommit.
         if (!delivery.awaitsRetry()
                 && !input.steps.isRetrying()
                 && offsets.advanceTo(safe == null || safe.isEmpty() ? deliverable : safe)) {
