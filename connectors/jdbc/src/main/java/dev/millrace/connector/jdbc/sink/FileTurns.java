@@ -4,8 +4,8 @@ import java.util.List;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Decides when a sink leaves its database's file to other programs, for which steady traffic would leave no gap. A turn ends when the sink has
- * caught up, or after half a minute of a backlog. All tasks of a process follow one clock, so their pauses overlap.
+ * Decides when a sink pauses, so that other programs can lock its database's file, which steady traffic would never allow. The sink writes in turns. A turn ends
+ * when the sink has caught up, or after half a minute of backlog. All tasks of a process follow one clock, so their pauses overlap.
  */
 final class FileTurns {
     /** Turns begin at multiples of this time. */
@@ -17,7 +17,7 @@ final class FileTurns {
     /** A short copy needs no pause. */
     private static final long FIRST_TURN_MS_MIN = 5_000;
 
-    /** A turn with more records is a load, which a pause would only delay. */
+    /** A turn with more records than this is a bulk load. It does not end when the sink catches up, since a pause would only delay the load. */
     private static final long TRAFFIC_RECORDS_MAX = 50_000;
 
     private final long originMs;
@@ -26,13 +26,13 @@ final class FileTurns {
     private long records;
     private boolean isOver;
 
-    /** @param originMs the same for all tasks. All times are those of the wall clock, as in records */
+    /** @param originMs the time from which turns are counted, the same for all tasks. Times are those of the wall clock, like records' timestamps */
     FileTurns(long originMs, long nowMs) {
         this.originMs = originMs;
         this.startMs = nowMs + FIRST_TURN_MS_MIN;
     }
 
-    /** Notes a batch that is not empty. The sink has caught up with a record that is younger than the turn. */
+    /** Notes a written batch that is not empty. The sink has caught up if the last record was produced during this turn. */
     void onWritten(List<SinkRecord> batch, long nowMs) {
         Long madeMs = batch.get(batch.size() - 1).timestamp();
         records += batch.size();

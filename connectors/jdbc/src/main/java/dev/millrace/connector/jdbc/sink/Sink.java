@@ -54,10 +54,10 @@ import org.slf4j.LoggerFactory;
 public final class Sink implements TableWriter {
 
     /**
-     * The parts of the machine that a task depends on.
+     * The clock and the memory that a task may use.
      *
      * @param clockMs a time that never goes back
-     * @param heldBytesMax the memory for the waiting rows of a connector, and that for the gathered rows of all connectors
+     * @param heldBytesMax the memory limit for the waiting rows of one connector, and also for the write buffers of all connectors together
      */
     public record Host(LongSupplier clockMs, long heldBytesMax) {
 
@@ -72,7 +72,7 @@ public final class Sink implements TableWriter {
 
     private static final long WAITING_INTERVAL_MS = 100;
 
-    /** A pause of this length ends the load. */
+    /** If no batch comes for this long, the gathered batches are committed. */
     private static final long LOAD_PAUSE_MS = 10;
 
     private static final long FIRST_START_MS = System.currentTimeMillis();
@@ -92,10 +92,10 @@ public final class Sink implements TableWriter {
     private final DescribedTables described;
     private final @Nullable TableReports reports;
 
-    /** The topics whose first partition this task has. It looks after their tables. */
+    /** The topics whose partition 0 this task has. Only this task adds the indexes of their tables, and reports on them. */
     private final Set<String> ownTopics = new HashSet<>();
 
-    /** Whether the last records were those of a step that is not committed. An empty batch then shows no recovery. */
+    /** Whether a step's records are still uncommitted. An empty batch then does not reset {@link #failures}, since it proves no recovery. */
     private boolean isStepDue;
 
     private int failures;
@@ -113,7 +113,7 @@ public final class Sink implements TableWriter {
         this.offsets = stored;
         this.described = SinkParts.describedTables(config, database, stored);
         Set<String> mirrored = TableSinkContext.of(context).requestWholeTransactions();
-        // A mirror's table follows its source to a narrower type, which earlier versions may not fit.
+        // A mirror's table may follow its source to a narrower type, which a history's old versions may not fit.
         Tables tables =
                 new Tables(database, config.tableRules(), described, config.keepsHistory() ? Set.of() : mirrored);
         this.parts = SinkParts.of(
@@ -129,12 +129,12 @@ public final class Sink implements TableWriter {
                 : new TableReports(
                         database, config, stored, TableSinkContext.of(context).figures(), changes, clockMs);
         this.checkedMs = clockMs.getAsLong();
-        if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) { // No statement takes a part of a block.
+        if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) { // Blocks can't be split to a smaller size.
             TableSinkContext.of(context).preferBatches();
         }
     }
 
-    /** Users may delete the old versions in a history. */
+    /** Returns whether a topic's table must keep all its rows, so that missing ones are reported. A history need not: users may delete old versions. */
     private boolean hasAllRows(String topic) {
         return !config.keepsHistory()
                 && TableSinkContext.of(context).steppedTopics().contains(topic);
@@ -292,7 +292,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Writes all records, and makes sure at the end of the input that the database still has all commits. */
+    /** Writes all remaining records at the end of the input, and checks that the database has lost no commit. */
     @Override
     public void finish() {
         checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
@@ -334,7 +334,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** A task with nothing to write outlasts any outage. */
+    /** Does the periodic work: checks for lost commits, adds indexes, and reports on tables. An outage only delays it, so an idle task never fails for one. */
     private void check() {
         try {
             partitions.reload();
@@ -342,7 +342,7 @@ public final class Sink implements TableWriter {
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
             if (reports != null) {
-                // Retired rows may go without any record, which would look like a table that someone has emptied.
+                // Rows to replace may go without any record, which would look as if a user had emptied the table.
                 reports.update(ownTopics.stream()
                         .filter(topic -> !parts.replacement().hasRowsToReplace(topic))
                         .collect(Collectors.toSet()));
@@ -368,19 +368,19 @@ public final class Sink implements TableWriter {
         if (!database.waitsForFile(failure) && ++failures > retries) {
             throw database.failed(Text.format("given up after {} retries ({max.retries}): ", retries), failure);
         }
-        // The database knows whether a commit succeeded before the connection broke.
+        // The last commit may have succeeded before the connection broke, so the offsets are read again.
         boolean unlocked = reload() && endIdleTransactions();
         String reason = database.explain(failure);
         if (failures == 1) {
             LOG.info("The database has failed, and the sink tries again up to max.retries times: {}", reason);
         }
-        // Another task may have ended the transaction that this one has waited for.
+        // A call that has waited for a lock needs no further pause: another task may have freed it.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
         context.timeout(unlocked || waited ? 1 : config.retryBackoffMs());
         return new RetriableException(reason, database.failed("", failure));
     }
 
-    /** A standby may lack the table itself. */
+    /** Creates the table of offsets if it is gone, as after a failover to a standby that lacks it. Returns whether a retry may help. */
     private boolean hadLostOffsetsTable() {
         try {
             return offsets != null && offsets.createTable();
@@ -390,7 +390,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Returns whether the database has answered. */
+    /** Reads the stored offsets again, and returns whether the database has answered. */
     private boolean reload() {
         try {
             partitions.reload();

@@ -38,10 +38,10 @@ import org.apache.kafka.connect.sink.SinkTask;
 public final class JdbcSinkConfig {
     private static final int COLUMN_STORE_ROWS = 50_000;
 
-    /** Larger buffers save the database little, and each collection of the young generation copies their rows. */
+    /** A larger write buffer saves the database little, and each young garbage collection copies its rows. */
     public static final int BUFFER_ROWS_MAX = 6_000;
 
-    /** Rows in columns are few objects, so more of them can share the cost of a request. */
+    /** Rows in columnar form are few objects, so a buffer can hold more of them for one request. */
     private static final int BUFFER_COLUMNAR_ROWS_MAX = 16_000;
 
     private final AbstractConfig settings;
@@ -142,7 +142,7 @@ public final class JdbcSinkConfig {
                 connection.zone());
     }
 
-    /** In a file, the writes of an idle sink would meet the locks of its readers. */
+    /** Returns whether to keep the freshness table. By default not in a database file, where an idle sink's writes would meet the locks of readers. */
     public boolean writesFreshness() {
         return Objects.requireNonNullElseGet(
                 settings.getBoolean(SinkSettings.FRESHNESS),
@@ -156,7 +156,7 @@ public final class JdbcSinkConfig {
     public DescribedTables.Rules descriptionRules() {
         TableNames names = rules.tables();
         boolean namesSchema = dialect().namesSchema(settings.getString(ConnectionConfig.URL));
-        // SQLite's own types only fit values that are read as it stores them.
+        // SQLite's own types are kept only with mixed.types, which writes values as SQLite has stored them.
         return new DescribedTables.Rules(
                 usesDescriptions(),
                 usesDescriptions() && tableRules().evolves(),
@@ -169,7 +169,7 @@ public final class JdbcSinkConfig {
                 this::reads);
     }
 
-    /** Without either setting, any topic may be one of the sink's. */
+    /** Returns whether the sink subscribes to a topic. Without {@code topics} or {@code topics.regex}, any topic may be one of the sink's. */
     private boolean reads(String topic) {
         String regex = Objects.toString(settings.originals().get(SinkTask.TOPICS_REGEX_CONFIG), "")
                 .strip();
@@ -190,7 +190,7 @@ public final class JdbcSinkConfig {
         return new Patience(settings.getLong(SinkSettings.FOREIGN_KEY_WAIT_MS), mayWrite());
     }
 
-    /** The tables are known when the topics are listed, and no transform can rename them. */
+    /** Returns a test for whether the sink may write a table. It passes all tables unless the topics are listed and no transform can rename them. */
     private Predicate<TableName> mayWrite() {
         Map<String, Object> all = settings.originals();
         String topics = Objects.toString(all.get("topics"), "");
@@ -327,7 +327,7 @@ public final class JdbcSinkConfig {
         }
     }
 
-    /** Returns the rows of records. The caller closes it. */
+    /** Returns a function that tells which row a record changes. The caller closes it. */
     public RowIdentity rowIdentity() {
         return new RowIdentity(
                 rules, () -> Database.connect(connection()), tableRules().types());

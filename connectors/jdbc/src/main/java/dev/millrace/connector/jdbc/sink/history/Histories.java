@@ -37,8 +37,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleConsumer;
 
 /**
- * The history tables of a task. A topic's first step has all its rows. If its table has versions already, that step renews it: the current versions
- * that don't come again end with the step. Task's thread only, except for {@link #apply}.
+ * Writes a task's history tables, which keep each version of a row. A topic's first step has all its rows. If its table has versions already, that step renews
+ * the table: it ends each current version whose row does not come again. Task's thread only, except for {@link #apply}.
  */
 public final class Histories {
     private final Database database;
@@ -51,10 +51,10 @@ public final class Histories {
     private final Map<TableName, Timeline.Times> times = new ConcurrentHashMap<>();
     /** The topic whose steps write each table. */
     private final Map<TableName, String> owners = new HashMap<>();
-    /** The tables so far, with their source's key. */
+    /** The history tables that this task has written, each with the key columns of its source. */
     private final Map<TableName, List<String>> keys = new HashMap<>();
 
-    // Of the present attempt at a step.
+    // These fields describe the present attempt at a step.
     private final Set<String> seen = new HashSet<>();
     private final List<Catalog.Table> renewed = new CopyOnWriteArrayList<>();
     private volatile long renewedAtMicros;
@@ -73,7 +73,7 @@ public final class Histories {
         return delivered.stream().map(records::of).toList();
     }
 
-    /** Has the new topics of known tables delivered in one step when they are complete, even if they have no positions or no records. */
+    /** Asks the worker to deliver a new topic in one step when it is complete, if its table exists already. That step renews the table, even without records. */
     public void prepare(Set<String> topics, TableSinkContext worker) {
         worker.replace(topics.stream()
                 .filter(topic -> !partitions.hasOffsetOf(topic)
@@ -81,7 +81,7 @@ public final class Histories {
                 .collect(Collectors.toSet()));
     }
 
-    /** The table of another connector may be in another schema, so only a record renews that. */
+    /** Renews this connector's tables of the completed topics. Another connector's table may be in another schema, so only a record can renew that one. */
     public void onAttempt(Set<String> completed) {
         completed.forEach(topic -> tables.described().tablesOf(topic, false).forEach(this::renew));
     }
@@ -102,7 +102,7 @@ public final class Histories {
         }
     }
 
-    /** Takes each record before its row is sent. */
+    /** Notes a record before its row is sent. The first record of a new topic starts the renewal of its table. */
     public void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
         String topic = record.originalTopic();
 
@@ -134,7 +134,7 @@ public final class Histories {
         return TimeUnit.MILLISECONDS.toMicros(clock.millis());
     }
 
-    /** Returns the rows to send for some changes. It runs in their transaction. */
+    /** Turns changes of rows into the deletes, updates and inserts of versions. It reads the stored versions, so it runs in the rows' transaction. */
     public List<SinkRow> apply(ValueStatements statements, List<SinkRow> changes) throws SQLException {
         List<SinkRow> sent = new ArrayList<>();
         for (List<SinkRow> rows : changes.stream()
@@ -146,7 +146,7 @@ public final class Histories {
         return sent;
     }
 
-    /** Returns whether the present step does more than write its records. */
+    /** Returns whether the present step renews a table, besides writing its records. */
     public boolean renews() {
         return !renewed.isEmpty();
     }

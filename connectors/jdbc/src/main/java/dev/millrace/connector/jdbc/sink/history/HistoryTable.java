@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The statements for the versions in one table. They run in the transaction of the rows. */
 final class HistoryTable {
-    /** SQLite compares times as text, in which the fractions of a second vary in length. */
+    /** Widens the search for versions by a second, since SQLite compares times as text, in which fractions of a second vary in length. */
     private static final long MARGIN_MICROS = 1_000_000;
 
     private final Catalog.Table table;
@@ -76,7 +76,7 @@ final class HistoryTable {
         return Stream.concat(deletes, writes).toList();
     }
 
-    /** Each part of the query is a range of the index on key and end, so a key's older versions cost nothing. */
+    /** Loads the versions that are open or end after {@code earliest}. Both halves of the query use the index on key and end, so older versions cost nothing. */
     private void load(Map<String, Timeline<SinkRow>> timelines, long earliest) throws SQLException {
         String select = "SELECT %s, %s, %s, %s FROM %s WHERE %1$s IN (%s) AND %3$s"
                 .formatted(
@@ -112,7 +112,7 @@ final class HistoryTable {
         }
     }
 
-    /** The original row stays as it is, since its transaction may be repeated. */
+    /** Returns a copy of a version's row with its start and end. The original stays unchanged, since its transaction may be repeated. */
     private SinkRow rowOf(Version<SinkRow> version) {
         SinkRow row = version.place();
         @Nullable Object[] values = row.values().clone();
@@ -128,7 +128,7 @@ final class HistoryTable {
                 timesOf(Version.UNCONFIRMED));
     }
 
-    /** Ends the versions that are still unconfirmed. The source's clock may be ahead of this time. */
+    /** Ends the unconfirmed versions at this time. One that began later, by a source's clock that is ahead, ends at its own start. */
     void endRenewal(long micros) throws SQLException {
         statements.meetsRow(
                 "UPDATE %s SET %s = CASE WHEN %s < ? THEN ? ELSE %3$s END WHERE %2$s = ?"

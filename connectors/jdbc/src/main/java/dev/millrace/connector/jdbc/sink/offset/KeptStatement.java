@@ -21,7 +21,7 @@ final class KeptStatement {
         this.sql = sql;
     }
 
-    /** Notes that the text may have changed. Any thread. */
+    /** Makes the next use prepare the statement again, since its SQL may have changed. Any thread. */
     void invalidate() {
         isValid = false;
     }

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the entries of one transaction for the {@link KeyLogs}. */
+/** Gathers the hashes of the keys that one transaction writes or deletes, for the {@link KeyLogs}. */
 public final class KeyChanges {
 
     private final Dialect dialect;
@@ -24,7 +24,7 @@ public final class KeyChanges {
     private final StagingTables stagingTables;
     private final Map<KeyLogs.Origin, LongStream.Builder> logs = new HashMap<>();
 
-    // Most rows have the origin of the one before.
+    // Most rows go to the same log as the row before, so the last lookup is cached.
     private LongStream.Builder lastLog = LongStream.builder();
     private @Nullable TopicPartition lastPartition;
     private @Nullable Target lastTarget;
@@ -51,7 +51,7 @@ public final class KeyChanges {
         }
     }
 
-    /** @param record any of the block's */
+    /** Adds the keys of a block of rows. {@code record} is any record of the block, and only tells its partition. */
     public void add(SinkRecord record, RowBlock rows) {
         @Nullable Object[] key = new Object[rows.target().keys()];
         if (key.length == 0) {

@@ -28,11 +28,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its
- * rows from those of other writers.
+ * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its rows from those of
+ * other writers.
  *
- * <p>A log is a run of rows in the table of offsets, whose partition counts down from -2. The first row has the log's {@link Origin}, and the
- * others have changes of a {@link KeySet}. Their offset is the number of changes so far. The lock on a partition's stored offset guards its logs.
+ * <p>A log is a series of rows in the table of offsets, numbered -2, -3 and so on in the partition column. The first row has the log's {@link Origin}, and the
+ * others have changes of a {@link KeySet}. The offset column counts the changes so far. The row lock on a partition's stored offset guards its logs.
  */
 public final class KeyLogs {
 
@@ -49,7 +49,7 @@ public final class KeyLogs {
     }
 
     public record Log(String owner, String id, Origin origin) {
-        /** Returns whether its partition has begun again. The log then has a random id, so that no task adds to it. */
+        /** Returns whether the log is closed because its partition has started over. A sealed log has a random id, so that no task adds to it. */
         public boolean isSealed() {
             return !id.equals(origin.id());
         }
@@ -62,13 +62,13 @@ public final class KeyLogs {
 
     private static final int FIRST = -2;
 
-    /** Replaces the number of changes in a log with too many keys. It keeps only a sample, by which its source is recognized. */
+    /** The number of changes of a log with too many keys. Such a log keeps only a sample of them, enough to recognize its source. */
     private static final long OVERFLOWED = -1;
 
     /** Bounds the memory of a compaction. A log keeps at least half as many keys. */
     private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
 
-    /** Fits MySQL's TEXT. */
+    /** So many changes fit into MySQL's type TEXT. */
     static final int CHANGES_PER_ROW = 4_096;
 
     /** A small log is compacted at 200 rows. A long one costs more to rewrite, so it gets one more row for each 200 changes. */
@@ -109,7 +109,7 @@ public final class KeyLogs {
         }
         try (PreparedStatement batch = handle.getConnection().prepareStatement(insert)) {
             for (Map.Entry<Origin, long[]> some : changes.entrySet()) {
-                // Only onCommit puts it back, so the table is asked again after any failure.
+                // Only onCommit caches the tail again, so after a failure it is read from the table.
                 Tail known = tails.remove(some.getKey());
                 Tail tail = known != null ? known : open(handle, batch, some.getKey());
                 if (tail.end().changes() != OVERFLOWED) {
@@ -239,7 +239,7 @@ public final class KeyLogs {
                 .toList();
     }
 
-    /** Seals the selected logs, which makes their rows former ones. */
+    /** Seals the logs of topics that are gone. Their keys then name former rows, which may be deleted unless a new topic writes them again. */
     void seal(Predicate<Origin> isGone) {
         invalidate();
         String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
@@ -264,7 +264,7 @@ public final class KeyLogs {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
-    /** Stores a checksum for each of these topics that has a log, and drops those of topics without one. */
+    /** Stores a checksum of the input for each of these topics that has a key log, and deletes the checksums of topics without a log. */
     public void noteInput(Set<String> topicIds, long checksum) {
         Map<String, Long> stored = inputs();
         Map<String, Long> wanted = new HashMap<>(stored);

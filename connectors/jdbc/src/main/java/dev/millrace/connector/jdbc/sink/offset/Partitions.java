@@ -36,12 +36,12 @@ import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a task's {@link Progress} and waiting rows in step with the offsets in the database. With {@code exactly.once} these
- * decide where a partition continues, also when the database has lost commits.
+ * Keeps a task's {@link Progress} and waiting rows consistent with the offsets in the database. With {@code exactly.once} those offsets decide where a partition
+ * continues, also when the database has lost commits.
  */
 public final class Partitions {
 
-    /** The change of the offsets by one transaction, which may run beside the task's thread. */
+    /** The change of the stored offsets by one transaction. That transaction may run on the database's thread while the task goes on. */
     public final class Move {
         private final List<SinkRecord> beforeStored = new ArrayList<>();
         private final List<SinkRecord> afterStored = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class Partitions {
         private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
         private final Map<TopicPartition, StoredOffset> moved;
 
-        /** @param covered all records that the stored offsets pass, if {@code done} has only the last ones; else null */
+        /** @param covered all records that the offsets pass, if {@code done} has only each partition's last one; else null */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
             progress.split(done, ending, afterStored);
             progress.split(later, beforeStored, beginning);
@@ -101,7 +101,7 @@ public final class Partitions {
             }
         }
 
-        /** Returns the step that stores this move, and logs the keys of the rows that {@code rows} adds. */
+        /** Returns the work that stores this move in a transaction, and logs the keys that {@code rows} supplies. */
         public HandleConsumer<SQLException> storeWith(Consumer<KeyChanges> rows) {
             KeyLogs logs = keyLogs;
             if (logs == null) {
@@ -116,7 +116,7 @@ public final class Partitions {
             };
         }
 
-        /** Notes the move as part of a transaction that stays open. */
+        /** Takes the new offsets over while their transaction is still open. {@link Partitions#endStep} undoes that after a rollback. */
         public void applied() {
             from.forEach((partition, offset) -> offsetsBeforeStep.putIfAbsent(partition, Optional.ofNullable(offset)));
             committed();
@@ -148,7 +148,7 @@ public final class Partitions {
     /** The stored offsets of the connector's other tasks, as last read. */
     private Map<TopicPartition, Stored> others = Map.of();
 
-    /** @param offsets null when the worker stores them */
+    /** @param offsets null when the offsets are stored only in the consumer group */
     public Partitions(JdbcSinkConfig config, @Nullable SinkOffsets offsets, WaitingRows waiting, Tables tables) {
         this.offsets = offsets;
         this.progress = new Progress(offsets != null && config.startsAtBeginning());
@@ -190,7 +190,7 @@ public final class Partitions {
         return seeks;
     }
 
-    /** A partition that has lost just its last record would deliver nothing that shows the loss. Its first record does. */
+    /** Rewinds a partition that has lost just its last written record. It would deliver nothing, so only an earlier record can reveal the loss. */
     private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
         Set<TopicPartition> withOffset = seeks.keySet().stream()
                 .filter(partition -> progress.stored(partition) != null)
@@ -204,8 +204,8 @@ public final class Partitions {
     }
 
     /**
-     * Returns the state of a partition. A new topic may spread its records over other partitions than the old one did, and a comparison
-     * within one partition would then miss rows that the table has. Such a partition gets a stale offset without a digest.
+     * Returns the stored state of a partition. A recreated topic may spread its keyless records over other partitions than the old one did, so comparing one
+     * partition with its digest would miss rows that the table has. Such a partition gets a stale offset without a digest, which rules that comparison out.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);
@@ -237,7 +237,6 @@ public final class Partitions {
         return offsets == null ? null : offsets.rowsToReplace();
     }
 
-    /** Returns whether this task has just one partition of a topic. */
     public boolean hasOnePartitionOf(String topic) {
         return progress.partitions().stream()
                         .filter(partition -> partition.topic().equals(topic))
@@ -272,9 +271,7 @@ public final class Partitions {
         return progress.fresh(records, full);
     }
 
-    /**
-     * Accepts records that go on from stored offsets and from all earlier records, while nothing waits. Returns false if it accepts none.
-     */
+    /** The fast path of {@link #fresh}: accepts records that simply continue their partitions while no row waits. Returns false if they need that method. */
     public boolean continueWith(List<SinkRecord> records) {
         List<SinkRecord> deciding = records instanceof ColumnarSinkRecords
                 ? List.of(records.get(0), records.get(records.size() - 1))
@@ -303,13 +300,13 @@ public final class Partitions {
         return progress.takeSeeks(waiting.full());
     }
 
-    /** Prepares to move the stored offsets past records that are done, and past some that wait from here on. */
+    /** Prepares to move the stored offsets past the records that are {@code done}, and past the {@code later} ones, which begin to wait. */
     public Move move(List<SinkRecord> done, List<SinkRecord> later) {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
     }
 
     /**
-     * Prepares to move the stored offsets past batches, none of whose records was left waiting before.
+     * Prepares to move the stored offsets past batches in which no record has waited for a foreign key.
      *
      * @param ends the last record of each partition, and perhaps others
      */
@@ -328,7 +325,7 @@ public final class Partitions {
         }
     }
 
-    /** Compares all partitions with the database, and reads those again of which it lacks records. */
+    /** Reads the stored offsets again, and rewinds each partition for which the database lacks records, as after a failover. */
     public void reload() {
         if (offsets != null) {
             waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));

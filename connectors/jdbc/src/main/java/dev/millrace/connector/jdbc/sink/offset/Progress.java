@@ -17,12 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the written offsets of a task's partitions, and decides where the worker reads on.
  *
- * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them
- * silently. Its id shows that. Not all workers know ids, and a topic can lose its last records in a crash, so reading also starts
- * one record earlier, and that record must be the last written one.
+ * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them silently. Its id shows that. Not all
+ * workers know ids, and a topic can lose its last records in a crash, so reading also starts one record earlier, and that record must be the last written one.
  *
- * <p>A stored offset of another table would skip records that this table lacks. So reading starts at the worker's offset, which must
- * have reached the stored offset.
+ * <p>An offset that was stored for another table would skip records that this table lacks. So reading then starts at the worker's offset, and the stored offset
+ * is stale if the worker's is lower.
  */
 public final class Progress {
 
@@ -30,9 +29,9 @@ public final class Progress {
 
     private enum Reading {
         NORMAL,
-        /** Records are dropped until the worker is asked to go back. It delivers a failed batch again even after that. */
+        /** Records are dropped until {@link Progress#takeSeeks} rewinds the worker. An earlier seek would not keep it from redelivering a failed batch. */
         REWINDING,
-        /** Records are dropped for lack of memory. Unlike a pause, this shows whether the topic's source is still at work. */
+        /** Records are read and dropped, since waiting rows fill the memory. Unlike a pause, this shows whether the topic's source is still at work. */
         SKIMMING,
         /** Records are dropped because the stored offset is a {@link StaleOffset}. */
         STALE
@@ -42,10 +41,10 @@ public final class Progress {
         @Nullable
         StoredOffset stored;
 
-        /** Offsets before the stored offset whose records were left waiting, and have not been delivered since. */
+        /** The offsets of records that the database lists as waiting, and that the worker has yet to deliver again. */
         SortedSet<Long> unread = new TreeSet<>();
 
-        /** The table of the stored offset if it is another one, until a record is accepted. */
+        /** The table that the offset was stored for, if the settings now name another. Null once a record is accepted. */
         @Nullable
         String otherTable;
 
@@ -58,7 +57,7 @@ public final class Progress {
 
         Reading reading = Reading.NORMAL;
 
-        /** Where the partition began without a stored offset. */
+        /** The offset at which reading began, to go back to if the database has no stored offset. */
         long start = NONE;
 
         /** The first dropped offset, until it is delivered again. */
@@ -69,7 +68,7 @@ public final class Progress {
 
         long seen;
 
-        /** Where to skim on, after the records that were skimmed before. */
+        /** Set when skimming begins, if records up to this offset were seen before and can be skipped. */
         long skipTo = NONE;
 
         boolean begun;
@@ -117,7 +116,7 @@ public final class Progress {
                 && partition.topic().equals(record.originalTopic());
     }
 
-    /** Returns the offset to read from; null for the worker's. */
+    /** Starts to track a partition, and returns the offset to read from; null to keep the worker's offset. */
     @Nullable
     Long open(TopicPartition partition, SinkOffsets.Stored stored, @Nullable String topicId) {
         PartitionState state = new PartitionState();
@@ -155,7 +154,7 @@ public final class Progress {
         return state(partition).hasOffsetOfOtherTopic();
     }
 
-    /** Separates the records that their stored offsets have passed, which were left waiting, from the others. */
+    /** Splits records into those before their partition's stored offset, which were left waiting earlier, and the others. */
     void split(List<SinkRecord> records, List<SinkRecord> beforeStored, List<SinkRecord> others) {
         TopicPartition partition = null;
         StoredOffset stored = null;
@@ -168,7 +167,7 @@ public final class Progress {
         }
     }
 
-    /** Notes a committed transaction. */
+    /** Takes over the offsets of a committed transaction, and forgets the waiting records that it has dealt with. */
     void moved(Map<TopicPartition, StoredOffset> to, List<SinkRecord> beforeStored) {
         to.forEach((partition, stored) -> state(partition).stored = stored);
         beforeStored.forEach(record -> state(partition(record)).unread.remove(record.originalKafkaOffset()));
@@ -203,9 +202,9 @@ public final class Progress {
     }
 
     /**
-     * Returns the records that are not in the database, without those of partitions that will be read again.
+     * Returns the records that are not written yet. Drops those of partitions that will be read again.
      *
-     * @param full the partitions whose records have no room
+     * @param full the partitions that have no memory for more waiting rows
      */
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
@@ -245,7 +244,7 @@ public final class Progress {
     }
 
     /**
-     * Accepts records that need none of the care of {@link #fresh}: their partitions are simply read on.
+     * Accepts records that simply continue their partitions, and so need none of the checks of {@link #fresh}.
      *
      * @param needsStored whether the database stores offsets
      * @return false if the records must pass through {@link #fresh}
@@ -266,10 +265,7 @@ public final class Progress {
         return true;
     }
 
-    /**
-     * Returns why the record shows that the stored offset is stale, or null. A record after the stored offset proves nothing, since compaction may
-     * have removed the one before.
-     */
+    /** Returns the cause if a record shows that the stored offset is stale; else null. A gap proves nothing, since compaction leaves gaps too. */
     private static StaleOffset.@Nullable Cause staleness(SinkRecord record, PartitionState state) {
         StoredOffset stored = state.stored;
         long offset = record.originalKafkaOffset();
@@ -315,16 +311,16 @@ public final class Progress {
                 .toList();
     }
 
-    /** Returns the offsets of waiting records that the topic has lost. A caller that has noted this may clear the set. */
+    /** Returns the offsets of waiting records that the topic no longer has. The result is a view: clearing it forgets them. */
     SortedSet<Long> vanished(TopicPartition partition) {
         PartitionState state = state(partition);
         return state.unread.headSet(state.accepted);
     }
 
     /**
-     * Returns the offsets to read on from, when the worker has no batch to deliver again.
+     * Returns the seeks that the worker must make. Call it only when the worker has no failed batch to deliver again.
      *
-     * @param full the partitions whose records still have no room
+     * @param full the partitions that still have no memory for more waiting rows
      */
     Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> full) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
@@ -347,7 +343,7 @@ public final class Progress {
         return state == null || state.resumeAt == NONE ? Long.MAX_VALUE : state.resumeAt;
     }
 
-    /** Returns the stored offsets after these records. */
+    /** Returns the offset to store for each partition once these records are written. */
     static Map<TopicPartition, StoredOffset> after(List<SinkRecord> records) {
         Map<TopicPartition, StoredOffset> after = new LinkedHashMap<>();
         TopicPartition partition = null;

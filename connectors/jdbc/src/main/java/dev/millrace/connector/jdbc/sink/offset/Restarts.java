@@ -21,9 +21,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides about the partitions with a {@link StaleOffset}. One is written from its beginning if no row can double: its records
- * have keys, or its table is empty. Otherwise its first records must be those that the table has already, by their digest, and
- * writing continues after them. No row is deleted.
+ * Decides how a partition with a {@link StaleOffset} goes on. It is written from its beginning if that can't duplicate rows: its records have keys, or its table
+ * is empty. Otherwise its first records must match the digest of those already written, and writing continues after them. No row is deleted.
  */
 final class Restarts {
 
@@ -77,9 +76,9 @@ final class Restarts {
     }
 
     /**
-     * Takes the delivered records.
+     * Adds delivered records to the comparisons that are under way.
      *
-     * @throws ConnectException when they differ from those that their table has
+     * @throws ConnectException when they differ from the records that their table has
      */
     void compare(List<SinkRecord> records) {
         for (int i = 0; i < records.size() && !comparisons.isEmpty(); i++) {
@@ -90,7 +89,7 @@ final class Restarts {
         }
     }
 
-    /** Refuses the new topics that have ended with fewer records than their tables have. */
+    /** Fails the task if a recreated topic has ended with fewer records than its table already has. */
     void onEndOfInput() {
         if (!comparisons.isEmpty()) {
             throw refusal(comparisons.values().iterator().next().stale);
@@ -170,7 +169,7 @@ final class Restarts {
             }
         }
         if (!topicIds.isEmpty()) {
-            // The other partitions of these topics would take the new rows for old ones.
+            // Their other partitions start over too, or they would find the table filled by the new rows.
             offsets.read().forEach((partition, stored) -> {
                 if (Objects.requireNonNull(stored.offset()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
                     removed.put(partition, null);

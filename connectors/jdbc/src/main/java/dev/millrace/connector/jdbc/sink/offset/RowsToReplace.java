@@ -33,8 +33,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores which rows an ended topic has left, until the first rows of its successor replace them. They are rows of the table of offsets, so they
- * outlast topics and data folders. Partition 0 has a topic's {@link Header}, which is written last, and the others have {@link RowHashes}.
+ * Stores which rows of a table came from a topic that a reload or recompute has ended, until the new topic's rows replace them. The list is kept in the table of
+ * offsets, so it outlasts topics and data folders. A topic's row 0 has its {@link Header}, which is written last, and the others have {@link RowHashes}.
  */
 public final class RowsToReplace {
     public record Header(List<Form> forms) {
@@ -46,7 +46,7 @@ public final class RowsToReplace {
         }
     }
 
-    /** @param columns those in the hashes: the key, or else all that the sink has written */
+    /** The columns of a table from which its rows' hashes are computed: the key, or else all columns that the sink has written. */
     public record Form(List<String> table, List<String> columns, boolean isKey) {}
 
     private final Database database;
@@ -63,7 +63,7 @@ public final class RowsToReplace {
         this.owner = "rows of " + connector;
     }
 
-    /** Returns the topics with rows to replace. */
+    /** Returns the header of each topic that has rows to replace. */
     public Map<String, Header> read() {
         String query = dialect.select(store, columns, List.of(columns.get(0), columns.get(2)));
         return database.call(handle -> handle.select(query, owner, 0)
@@ -79,12 +79,12 @@ public final class RowsToReplace {
         }
     }
 
-    /** Returns whether the topic had rows to replace. */
+    /** Deletes a topic's list of rows to replace, and returns whether it had one. */
     public boolean forget(Handle handle, String topic) {
         return handle.execute(dialect.delete(store, columns.subList(0, 2)), owner, topic) > 0;
     }
 
-    /** Begins a topic's list, in place of an unfinished one. */
+    /** Begins a topic's list of rows to replace, and discards any earlier list. */
     public Retirement begin(String topic, ExpectedRows expected) {
         database.transaction(handle -> forget(handle, topic));
         return new Retirement() {
@@ -145,14 +145,14 @@ public final class RowsToReplace {
                         handle -> handle.execute(dialect.insert(store, columns), owner, topic, number, 0L, text)));
     }
 
-    /** Counts a table's committed rows, and returns that number if all are retired; else nothing. */
+    /** Returns the number of a table's committed rows if the topic's list has all of them; else nothing. */
     public OptionalLong countIfAll(String topic, Header header, Catalog.Table table) {
         var listed = new AtomicLong();
         long all = find(topic, header, table, deletes -> listed.addAndGet(deletes.size()));
         return all == listed.get() ? OptionalLong.of(all) : OptionalLong.empty();
     }
 
-    /** Returns whether a table has more rows than all topics have retired in it. */
+    /** Returns whether a table has rows that are in no topic's list. */
     public boolean hasOthers(Catalog.Table table) {
         var listed = new AtomicLong();
         long all = 0;
@@ -164,11 +164,11 @@ public final class RowsToReplace {
         return all > listed.get();
     }
 
-    /** Passes on the deletes of a table's rows to replace, and returns the number of all its rows. It reads them once for each share of the hashes that fits into the memory. */
+    /** Passes {@code deletes} a delete for each listed row of a table, and returns the table's size. A list too large for the memory takes several scans. */
     public long find(String topic, Header header, Catalog.Table table, Consumer<List<SinkRow>> deletes) {
         List<Form> forms = new ArrayList<>(header.forms());
         forms.removeIf(form -> !form.table().equals(table.name().parts()));
-        Collections.reverse(forms); // The last one has the table's present key and columns.
+        Collections.reverse(forms); // The last form has the table's present key and columns.
         Target target = targetOf(table, forms);
         var layout = new TargetRow.Layout("", target.names(), target.keys());
         List<Integer> numbers = database.call(handle -> handle.select(

@@ -38,11 +38,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the {@link StoredOffset} of each partition in a table beside the rows. A stored offset moves in the transaction that writes the
- * rows, and only from its last known value: a replaced task that has not noticed it can write no more.
+ * Stores the {@link StoredOffset} of each partition in a table beside the rows. An offset moves in the transaction that writes the rows, and only from its last
+ * known value. That fences a zombie task: once its successor has moved the offset, it can write no more.
  *
- * <p>A record that the stored offset has passed, and that waits for a foreign key, has a row of its own with the topic {@code
- * TOPIC/OFFSET}. The transaction that writes the record deletes that row, so it too is written once.
+ * <p>A record before the stored offset that still waits for a foreign key has a row of its own, with the topic {@code TOPIC/OFFSET}. The transaction that writes
+ * the record deletes that row, so the record too is written only once.
  */
 public final class SinkOffsets {
 
@@ -70,7 +70,7 @@ public final class SinkOffsets {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkOffsets.class);
 
-    /** No topic has it in its name. */
+    /** Separates topic and offset in the row of a waiting record. No topic's name can have this character. */
     private static final char WAITS_AT = '/';
 
     private static final int OFFSETS_PER_STATEMENT = 500;
@@ -82,7 +82,7 @@ public final class SinkOffsets {
             new Column("NEXT_OFFSET", Schema.INT64_SCHEMA, false),
             new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false));
 
-    /** A table of offsets may lack the last of these columns. Its stored offsets then hold for any table, or for any topic of their name. */
+    /** Columns that an older table of offsets may lack. Without them, the sink can't tell which table or topic id an offset was stored for. */
     private static final List<Column> OPTIONAL = Stream.of("TARGET_TABLE", "TOPIC_ID", "KEYLESS_DIGEST")
             .map(name -> new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false))
             .toList();
@@ -129,7 +129,7 @@ public final class SinkOffsets {
         return missing;
     }
 
-    /** Uses the table as it is, and returns whether it exists. */
+    /** Looks the table of offsets up without changing it, and returns whether it exists. */
     public boolean findTable() {
         Catalog.Table found = database.catalog().find(config.offsetsTable());
         if (found != null) {
@@ -140,7 +140,7 @@ public final class SinkOffsets {
         return found != null;
     }
 
-    /** The sink works without these columns, so a missing right or a lock does not stop it. */
+    /** Adds the optional columns that the table lacks. The sink works without them, so a missing right or a lock is only logged. */
     private void addColumns() {
         for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
             try {
@@ -201,7 +201,7 @@ public final class SinkOffsets {
         return new Column(database.catalog().folded(column.name()), column.type(), column.key());
     }
 
-    /** Returns the connectors that have read one of this one's topics, by their ids. Those are of the same cluster. */
+    /** Returns the connectors that have stored a topic id that this connector has stored too. They thus read from the same cluster. */
     public Set<String> peers() {
         int idAt = REQUIRED.size() + 1;
         if (columns.size() <= idAt) {
@@ -217,7 +217,7 @@ public final class SinkOffsets {
         return columns.subList(0, 3);
     }
 
-    /** Returns this table as the place for notes; null if it lacks a column for their text. */
+    /** Returns the table of offsets as the place for {@link TableNotes}; null if it lacks a column for their text. */
     public TableNotes.@Nullable Store notesStore() {
         return columns.size() > REQUIRED.size()
                 ? new TableNotes.Store(
@@ -285,7 +285,7 @@ public final class SinkOffsets {
         });
     }
 
-    /** Returns the offsets before which all records are written; none while a record waits. */
+    /** Returns the stored offset of each partition. The map is empty while any record waits, since the records before an offset are then not all written. */
     public Map<TopicPartition, Long> written() {
         Map<TopicPartition, Stored> all = read();
         Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -333,7 +333,7 @@ public final class SinkOffsets {
                 : deleteByLists(handle, partition, offsets);
     }
 
-    /** For a list of keys, PostgreSQL would compare each row of the connector with each key. */
+    /** Deletes by a batch of single statements. With {@code IN (...)}, PostgreSQL would compare each row of the connector with each key. */
     private int deleteEach(Handle handle, TopicPartition partition, List<Long> offsets) {
         try (PreparedBatch batch = handle.prepareBatch(dialect.delete(table, key()))) {
             offsets.forEach(
@@ -355,11 +355,11 @@ public final class SinkOffsets {
     }
 
     /**
-     * Moves stored offsets in the transaction of the rows, in one round trip where the driver counts that. Jdbi would take as long as the rows of a
-     * small transaction.
+     * Moves stored offsets in the transaction of the rows. That takes one round trip if the driver reports the update counts of a batch. It uses plain JDBC,
+     * since Jdbi would take as long as the rows of a small transaction.
      *
-     * @param from the last known stored offsets; null for none
-     * @throws MovedException when the table has another one
+     * @param from the last known offsets; null for none
+     * @throws MovedException when the table has another offset than the known one
      */
     void move(
             Handle handle, Function<TopicPartition, @Nullable StoredOffset> from, Map<TopicPartition, StoredOffset> to)
@@ -398,7 +398,7 @@ public final class SinkOffsets {
         return dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
     }
 
-    /** Moves a stored offset without any rows, unless another task has moved it. The next write then notices that. */
+    /** Moves a stored offset in a transaction of its own. If another task has moved it first, nothing changes, and the next write notices that. */
     void replace(TopicPartition partition, StoredOffset from, StoredOffset to) {
         try {
             database.transaction(handle -> move(handle, any -> from, Map.of(partition, to)));
@@ -407,7 +407,7 @@ public final class SinkOffsets {
         }
     }
 
-    /** Rolls back the transactions of lost workers, which lock their stored offsets. Returns whether there was one. */
+    /** Rolls back the idle transactions of lost workers, which still lock their stored offsets. Returns whether there was one. */
     public boolean endIdleTransactions() {
         String query = dialect.endIdleTransactions();
         if (query == null || config.idleTimeoutMs() == 0) {
@@ -423,14 +423,14 @@ public final class SinkOffsets {
                 .isEmpty();
     }
 
-    /** Returns whether records of a topic are written, and not those of an earlier one of its name. */
+    /** Returns whether an offset is stored for a topic. One of an earlier topic with the same name does not count. */
     public boolean hasOffset(String topic, @Nullable String topicId) {
         return read().entrySet().stream()
                 .anyMatch(stored -> stored.getKey().topic().equals(topic)
                         && !Objects.requireNonNull(stored.getValue().offset()).isOfOtherTopicThan(topicId));
     }
 
-    /** Has all partitions of a topic written from their beginning. */
+    /** Resets the stored offsets of a topic, so that all its partitions are written again from their beginning. */
     public void rewind(Handle handle, String topic) {
         read(handle).forEach((partition, stored) -> {
             if (partition.topic().equals(topic)) {
@@ -439,7 +439,7 @@ public final class SinkOffsets {
         });
     }
 
-    /** Has partitions written from their beginning if their stored offsets are those of an earlier topic. */
+    /** Resets the stored offsets of these partitions to 0 where they belong to an earlier topic of the same name. */
     public void rewindNewTopics(Collection<TopicPartition> partitions, Map<String, String> topicIds) {
         read().forEach((partition, stored) -> {
             if (partitions.contains(partition)

@@ -7,11 +7,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored offset at which a partition can't continue.
+ * A stored offset that does not fit its topic or table, so that its partition can't continue there.
  *
- * @param evidence the record that has shown it
- * @param otherTable the table of the stored offset, if the settings name another
- * @param hasWaitingRows whether some records before the stored offset are not written
+ * @param evidence the record that has revealed the mismatch
+ * @param otherTable the table that the offset was stored for, if the settings name another
+ * @param hasWaitingRows whether some records before the offset are not written
  */
 record StaleOffset(
         Cause cause,
@@ -25,7 +25,7 @@ record StaleOffset(
         OTHER_TOPIC,
         /** The topic has the same id, and has lost its last records, as in a power failure. */
         LOST_RECORDS,
-        /** One of the two: the topic ends before the stored offset, and its id is unknown. */
+        /** The topic ends before the stored offset. Its id is unknown, so either of the causes above may apply. */
         SHORTER_TOPIC,
         OTHER_TABLE
     }
@@ -38,7 +38,7 @@ record StaleOffset(
         return cause == Cause.OTHER_TOPIC || cause == Cause.SHORTER_TOPIC;
     }
 
-    /** Returns the cause and the remedy, for records that are inserted. */
+    /** Returns the cause and the remedy for the user, when writing the topic again would duplicate rows. */
     Text explain(String connector, String table) {
         String topic =
                 "topic " + partition().topic() + " partition " + partition().partition();

@@ -5,12 +5,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The written part of a partition.
+ * The offset that the sink stores in its target for a partition, with the facts that identify the topic.
  *
  * @param next the offset to read next
- * @param timestamp of the record before it; null when the record had none, or when an administrator has set the stored offset
+ * @param timestamp of the record before {@code next}; null when the record had none, or when an administrator has set the offset
  * @param topicId null if unknown; then only the timestamp distinguishes the topic from another one of the same name
- * @param keyless the digest of the records without a key before the stored offset; null if unknown
+ * @param keyless the digest of the written records without a key; null if unknown
  */
 record StoredOffset(
         long next,
@@ -30,12 +30,12 @@ record StoredOffset(
         return new StoredOffset(next, timestamp, topicId, keyless);
     }
 
-    /** Returns whether the ids show that the stored offset is of another topic. */
+    /** Returns whether this offset was stored for a topic with another id. An unknown id counts as the same. */
     boolean isOfOtherTopicThan(@Nullable String id) {
         return topicId != null && id != null && !topicId.equals(id);
     }
 
-    /** Returns the offset to start reading at: that of the record before, if it can be recognised. */
+    /** Returns the offset to start reading at. That is one record early if its timestamp is known, so that the sink can check that the topic is the same. */
     long readFrom() {
         return timestamp == null || next == 0 ? next : next - 1;
     }

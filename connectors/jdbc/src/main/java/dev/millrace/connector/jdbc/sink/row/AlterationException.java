@@ -10,7 +10,7 @@ public final class AlterationException extends RuntimeException {
     /** The effect on the table's rows. */
     public enum Kind {
         RENAMES_TABLE,
-        /** A column gets another type that holds its values, or the key another name. An earlier record would change it back. */
+        /** A column gets a wider type, or the key a new name. The values stay, but an earlier record would undo the change. */
         KEEPS_VALUES,
         NEEDS_ALL_ROWS
     }
@@ -25,7 +25,7 @@ public final class AlterationException extends RuntimeException {
         this.kind = kind;
     }
 
-    /** Names the record as the worker has delivered it. */
+    /** Attaches the record that needs the alteration, as the worker has delivered it. */
     public AlterationException of(SinkRecord delivered) {
         record = delivered;
         return this;

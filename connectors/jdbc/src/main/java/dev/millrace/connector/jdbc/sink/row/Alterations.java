@@ -55,7 +55,7 @@ public final class Alterations {
         }
     }
 
-    /** Adds the columns that an empty source has got, if the sink has made the table. Only a row can be refused. */
+    /** Adds the new columns of an empty source to a table that the sink has made. A column that can't be added is skipped, and fails only at its first row. */
     void addMissingColumns(Shape shape) throws RowException, ValueException {
         Catalog.Table table = tables.find(shape.table());
         if (table != null
@@ -92,7 +92,7 @@ public final class Alterations {
         return altered;
     }
 
-    /** Returns false if the column still refuses null, as that of a domain does. */
+    /** Drops a column's NOT NULL. Returns false if the column still refuses null, as when its type is a domain with NOT NULL. */
     boolean allowNull(TableName table, String column) {
         BooleanSupplier isNullable = () -> tables.read(table)
                 .map(changed -> changed.columns().get(column))

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a batch of records to rows, column by column. It reports no bad value. Task's thread only. */
+/** Converts a batch of records to rows, column by column. At a bad value it gives up, and leaves the error to {@link RowMaker}. Task's thread only. */
 final class BlockMaker {
 
     /** Warns of the loss in the last conversion, or refuses it. */
@@ -20,7 +20,7 @@ final class BlockMaker {
         void check(RowMaker.Mapping mapping, int index, Object given, @Nullable Object fitted) throws ValueException;
     }
 
-    // Estimates of the heap: the copies of a value's bytes, and the object that each may yet become.
+    // For the estimate of memory: the copies of a value's bytes, and the size of its boxed form.
     private static final int COPIES = 4;
     private static final int VALUE_BYTES = 32;
 
@@ -28,7 +28,7 @@ final class BlockMaker {
     private final @Nullable PlainVectors vectors;
     private final LossCheck losses;
 
-    /** @param vectors null if each value has to become an object */
+    /** @param vectors null if the database needs each value as an object */
     BlockMaker(ColumnValues values, @Nullable PlainVectors vectors, LossCheck losses) {
         this.values = values;
         this.vectors = vectors;
@@ -68,7 +68,7 @@ final class BlockMaker {
                 COPIES * bytes + (long) VALUE_BYTES * records.size() * columns.size());
     }
 
-    /** A key such as a decimal of any scale is one value, but has several vectors. */
+    /** Returns an input's vector; null for a struct. A decimal of any scale is such a struct: one value, but several vectors. */
     private static @Nullable ColumnVector vector(Shape.Input input, ColumnarSinkRecords records) {
         return input.schema() != null && input.schema().type().isPrimitive()
                 ? input.source().vector(records)
@@ -105,7 +105,7 @@ final class BlockMaker {
                 fitted[row] = values.fit(fitting, value);
                 losses.check(mapping, index, value, fitted[row]);
                 if (plain != null) {
-                    break; // All plain values have the loss of the first, such as text that becomes a number.
+                    break; // The first value shows the loss of all, such as text that becomes a number.
                 }
             }
         }

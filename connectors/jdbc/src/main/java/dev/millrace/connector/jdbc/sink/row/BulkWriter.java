@@ -18,14 +18,14 @@ public interface BulkWriter {
      */
     boolean write(Connection connection, List<SinkRow> rows) throws SQLException;
 
-    /** Does the same for rows in columns, whose keys may repeat. Returns false, without any change, if they have to be written as objects. */
+    /** Like {@link #write}, for rows in columnar form, whose keys may repeat. Returns false, without any change, if they must be written as single rows. */
     default boolean writeColumns(Connection connection, ColumnarRows rows) throws SQLException {
         return false;
     }
 
     /** A writer that also finds rows by all their values. */
     interface Keyless extends BulkWriter {
-        /** Writes deletes by values and the inserts between them, as if in their order. Returns how many have changed the table. */
+        /** Writes deletes by values and the inserts between them, with the same effect as in their order. Returns how many have changed the table. */
         int writeKeyless(Connection connection, List<SinkRow> rows) throws SQLException;
     }
 }

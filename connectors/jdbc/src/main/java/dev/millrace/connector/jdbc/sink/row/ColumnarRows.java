@@ -16,7 +16,7 @@ public final class ColumnarRows extends AbstractList<SinkRow> implements RandomA
     /** The index of each block's first row, and then the size. */
     private final int[] starts;
 
-    /** @param reduction may leave out rows whose keys come again */
+    /** @param reduction may drop each row that a later row with its key replaces */
     public ColumnarRows(List<RowBlock> blocks, UnaryOperator<List<SinkRow>> reduction) {
         this.blocks = blocks;
         this.reduction = reduction;
@@ -30,7 +30,7 @@ public final class ColumnarRows extends AbstractList<SinkRow> implements RandomA
         return blocks;
     }
 
-    /** Returns the reduced rows of a range, for statements that read them several times. */
+    /** Returns a range of the rows as objects, after the reduction, for statements that read their rows several times. */
     public List<SinkRow> toObjects(int from, int to) {
         return reduction.apply(new ArrayList<>(subList(from, to)));
     }

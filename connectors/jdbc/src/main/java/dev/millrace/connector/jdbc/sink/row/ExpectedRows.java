@@ -28,12 +28,12 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Converts records to the rows that their tables must have, and changes nothing. A value without a fitting column keeps its own text. */
+/** Converts records to the rows that their tables should have, for {@code verify}. It changes nothing. A value that fits no column keeps its own text. */
 public final class ExpectedRows {
 
     private static final ValueText OWN_TEXT = ValueText.plain(ZoneOffset.UTC);
 
-    /** The columns that records have written. The key is that of the last. */
+    /** The columns of a table that records have written so far, and the key of the last record. */
     private static final class Written {
         final Catalog.@Nullable Table table;
         final Set<String> columns = new LinkedHashSet<>();
@@ -45,7 +45,7 @@ public final class ExpectedRows {
         }
     }
 
-    /** The last two are null without a column. */
+    /** One value of a row. {@code type} and {@code form} are null if the table has no column for it. */
     private record Cell(
             Shape.Input input,
             @Nullable ColumnType type,
@@ -115,7 +115,7 @@ public final class ExpectedRows {
                 key.size());
     }
 
-    /** Returns the tables so far that exist. */
+    /** Returns the existing tables that records have named so far. */
     public List<TableName> tables() {
         return written.values().stream()
                 .flatMap(known -> Stream.ofNullable(known.table))
@@ -123,7 +123,7 @@ public final class ExpectedRows {
                 .toList();
     }
 
-    /** Returns the columns that the sink does not fill, and that others can. */
+    /** Returns the columns that the sink does not fill, and that other writers may have filled. */
     public List<TableColumn> foreignColumns(Target target) {
         return target.definition().columns().values().stream()
                 .filter(column -> !target.columns().contains(column)
@@ -144,7 +144,7 @@ public final class ExpectedRows {
         return ids.deletesNothing(record);
     }
 
-    /** Takes a result of {@link KeylessRows#withoutKey}. */
+    /** Returns the expected row of a record, which must have passed {@link KeylessRows#withoutKey}. */
     public TargetRow of(SinkRecord delivered) throws RowException {
         SinkRecord record = ids.replace(delivered);
         Mapping mapping = mappings.of(record);

@@ -44,7 +44,7 @@ public final class HistoryColumns {
         return Optional.ofNullable(table.column(name)).orElseThrow(() -> History.mismatch(table.name(), false));
     }
 
-    /** Keeps versions out of a plain table, and plain rows and deletes out of a history. */
+    /** Fails if a history would be written to a plain table, or plain rows to a history table. */
     static void requireSameKind(Catalog.Table table, Shape shape) {
         boolean hasHistory = History.COLUMNS.stream().allMatch(name -> table.column(name) != null);
         List<Column> hashes = shape.inputs().stream()

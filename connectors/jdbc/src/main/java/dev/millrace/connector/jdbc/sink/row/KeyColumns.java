@@ -13,12 +13,12 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Chooses the columns for the parts of a key that have no name, as in a job's result. In a new table, they are the fields that repeat
- * those parts. After that the primary key tells them, since it has the order of the parts.
+ * Chooses the columns for the parts of a record key that have no name, as in a job's result. For example, the key 7 with the value {@code id=7} takes the column
+ * {@code id} of a new table. In an existing table, the parts take the columns of the primary key, in their order.
  */
 final class KeyColumns {
 
-    /** @param column that of a field, or the part's own */
+    /** The column of a key's part: that of a field with the same value, or one for the part alone. */
     record Choice(KeyPart part, String column) {}
 
     private static final String PREFIX = "record_";
@@ -33,12 +33,12 @@ final class KeyColumns {
                 rules.primaryKey().isInferred() && rules.fields().whitelist().isEmpty() && tables.separatesKeys();
     }
 
-    /** Takes the records that come next. */
+    /** Sets the batch in which {@link #byRows} looks for fields that repeat the key. */
     void expect(List<SinkRecord> records) {
         batch = records;
     }
 
-    /** Returns whether a record's key has unnamed parts, which get their own columns when a row needs that. */
+    /** Returns whether a record's key has unnamed parts that can still be moved to columns of their own, if a field turns out to differ from them. */
     boolean isRevocable(SinkRecord record) {
         return isRevocable && hasUnnamedParts(record) && KeyColumn.of(record) == null;
     }
@@ -47,13 +47,13 @@ final class KeyColumns {
         return record.key() != null && KeyPart.of(record.key()).stream().anyMatch(KeyPart::isUnnamed);
     }
 
-    /** Returns the name for a part's own column beside these others. */
+    /** Returns the name of a column for this part alone, such as {@code record_key}. It gets a prefix if the plain name is taken. */
     static String ownName(KeyPart part, Collection<String> taken) {
         String name = part.name().isEmpty() ? PREFIX + "key" : part.name();
         return Catalog.match(name, taken) == null ? name : PREFIX + name;
     }
 
-    /** Chooses by the rows of the batch. */
+    /** Chooses for each part of the key a field that equals it in all rows of the batch, or else a column of its own. */
     List<Choice> byRows(SinkRecord first, boolean isNewTable) {
         var repeated = new RepeatedKey(first, isNewTable && isRevocable(first));
         batch.stream().filter(record -> record.topic().equals(first.topic())).forEach(repeated::observe);
@@ -65,7 +65,7 @@ final class KeyColumns {
                 .toList();
     }
 
-    /** Returns none if the primary key is not that of the record. */
+    /** Maps the parts of a record's key to the columns of the table's primary key. Returns an empty list if they don't match. */
     @SuppressWarnings("MixedMutabilityReturnType")
     List<Choice> byPrimaryKey(SinkRecord record, Catalog.Table table) {
         List<String> primaryKey = tables.orderedPrimaryKey(table);
@@ -89,7 +89,7 @@ final class KeyColumns {
         return choices;
     }
 
-    /** The user's primary key may have another order, so a field has to confirm it. */
+    /** Returns whether a primary key's column may take an unnamed part. A user's key may have another order, so the record needs a field to check it by. */
     private boolean mayHoldPart(String column, SinkRecord record, Catalog.Table table) {
         return record.value() == null
                 || Catalog.match(column, Fields.names(record.value())) != null

@@ -11,7 +11,7 @@ public final class KeylessRows {
 
     private KeylessRows() {}
 
-    /** Returns any other record as it is. A tombstone gets the row that it deletes as its value. */
+    /** Returns a keyless mirror's record without its made-up key; a tombstone gets the deleted row as its value. Other records stay as they are. */
     public static SinkRecord withoutKey(SinkRecord record) {
         if (!Mirror.isKeyless(record)) {
             return record;
@@ -32,7 +32,7 @@ public final class KeylessRows {
         return record.value() == null || record.headers().lastWithName(Mirror.ROW) != null;
     }
 
-    /** Returns the number of equal rows that stay if such a record deletes one; else null. */
+    /** For the delete of a row without a key, returns how many equal rows must stay in the table. Returns null for any other record. */
     static @Nullable Long equalRows(SinkRecord record) throws RowException {
         String count =
                 record.key() == null && Mirror.isKeyless(record) ? HeaderText.of(record, Mirror.EQUAL_ROWS) : null;

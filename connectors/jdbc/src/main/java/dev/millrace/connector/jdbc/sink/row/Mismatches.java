@@ -39,8 +39,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Compares the description of a table with its target, and changes nothing. A problem would refuse the first row that has a value.
- * A column that holds only some values of its field gets a warning.
+ * Compares a source's table with its target before any row is written, and changes nothing. A mismatch that would refuse every value is an error. A column that
+ * holds only some values of its field gets a warning.
  */
 public final class Mismatches {
 
@@ -54,7 +54,7 @@ public final class Mismatches {
             ValueType.FLOAT32,
             ValueType.FLOAT64,
             ValueType.DECIMAL);
-    /** A value of each type. */
+    /** A sample value of each type of time. */
     private static final Map<ValueType, Object> TIMES = Map.of(
             ValueType.DATE,
             LocalDate.EPOCH,
@@ -82,7 +82,7 @@ public final class Mismatches {
         this.shapes = new Shapes(rules, tables);
     }
 
-    /** @param isReplaced whether its topic begins again, and replaces the rows of its table */
+    /** Returns the mismatches of a source's table. {@code isReplaced} tells that its topic begins again, and replaces the rows of the target's table. */
     public List<Problem> of(Table source, boolean isReplaced) {
         SinkRecord described = source.record();
         found.clear();
@@ -115,12 +115,12 @@ public final class Mismatches {
         found.add(Problem.of(Code.TABLE_MISMATCH, parts).edit(Printable::line).asWarning());
     }
 
-    /** Returns whether only the rows tell the columns of the key, as for most results of jobs. */
+    /** Returns whether the key's columns are unknown until rows arrive, as for most results of jobs. */
     private static boolean hasOpenKey(SinkRecord described) {
         return described.keySchema() != null && described.keySchema().isOptional() && KeyColumn.of(described) == null;
     }
 
-    /** Returns whether a key that is not compared may fill a column. */
+    /** Returns whether a column may be filled from a key whose columns are not known yet. */
     private boolean mayBeOfKey(TableColumn column, SinkRecord record) {
         return hasOpenKey(record)
                 && Stream.concat(
@@ -129,7 +129,7 @@ public final class Mismatches {
                         .anyMatch(column.name()::equalsIgnoreCase);
     }
 
-    /** Only the classes of key and value count. */
+    /** Returns the record with an empty key and value of the right classes, which is all that {@link Shapes} looks at. */
     private static SinkRecord withValues(SinkRecord record) {
         Schema key = record.keySchema();
         Object keyValue = key == null ? null : key.type() == Schema.Type.STRUCT ? new Struct(key) : "";
@@ -222,12 +222,12 @@ public final class Mismatches {
         };
     }
 
-    /** MySQL reads the digits of a date. */
+    /** Returns values to try in a column. The numbers include 19700101, since MySQL reads such digits as a date. */
     private static Stream<Object> samples(ValueType type) {
         return TIMES.containsKey(type) ? Stream.of(TIMES.get(type)) : Stream.of(0, 1970_01_01);
     }
 
-    /** Tries a value as a row would have it. */
+    /** Returns whether the sink's conversion for a column refuses a sample value. */
     private boolean refuses(ColumnType column, Schema field, Object sample) {
         try {
             rules.valuesFor(engine.dialect().types()).fit(column, field, ConnectValues.toConnect(field, sample));
@@ -243,7 +243,7 @@ public final class Mismatches {
                         || (ConnectTypes.hasFractions(field) && column.kind() == Kind.WHOLE_NUMBER));
     }
 
-    /** The results of queries need none, nor do the upserts of some databases. But a shorter one would merge rows. */
+    /** Returns whether upserts lack the unique key that they need. Searched rows and some databases need none, but a shorter primary key would merge rows. */
     private boolean lacksUniqueKey(Catalog.Table existing, List<String> key, boolean isSearched) {
         if (isSearched || engine.dialect().keylessUpsert() != Dialect.KeylessUpsert.FAILS) {
             List<String> own = existing.primaryKey();

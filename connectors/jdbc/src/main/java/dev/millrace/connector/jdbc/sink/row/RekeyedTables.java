@@ -9,27 +9,27 @@ import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Clears the way for a table with another key, at the tombstones with {@link Mirror#REKEYED}. They delete nothing themselves. */
+/** Renames a table whose source has got another key, so that a new one is created. Tombstones with the header {@link Mirror#REKEYED} signal that change. */
 public final class RekeyedTables {
 
     private final Tables tables;
 
-    /** The changes that are done. Another partition's tombstones must leave the new table alone. */
+    /** The changes of key that are handled. The same change in another partition must leave the new table alone. */
     private final Set<String> done = new HashSet<>();
 
     public RekeyedTables(Tables tables) {
         this.tables = tables;
     }
 
-    /** Call it when topics may be read again from their beginning. */
+    /** Forgets the handled changes, since their topics may be read again from their beginning. */
     public void forget() {
         done.clear();
     }
 
     /**
-     * Returns whether a record is such a tombstone.
+     * Returns whether a record is a tombstone with the header {@link Mirror#REKEYED}, which makes no row.
      *
-     * @throws AlterationException at the first one of a change, since earlier records may still fill the table
+     * @throws AlterationException at the first tombstone of a change, since earlier records must be written first
      */
     public boolean absorbs(SinkRecord record) throws RowException {
         String change = HeaderText.of(record, Mirror.REKEYED);

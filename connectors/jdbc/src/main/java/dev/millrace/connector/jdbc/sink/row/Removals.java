@@ -40,7 +40,7 @@ public final class Removals {
         return !key.isEmpty() && keys.take(keyOf(row));
     }
 
-    /** Returns a row without its other values. */
+    /** Returns a row with only its key's columns. */
     public TargetRow keyOf(TargetRow row) {
         return project(row, key);
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whole rows with one action and target, as columns. No key has a null.
+ * Rows with the same action and target, in columnar form. No key has a null.
  *
  * @param heapBytes an estimate for the rows and their records
  */

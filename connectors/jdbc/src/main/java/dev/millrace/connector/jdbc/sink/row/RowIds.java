@@ -17,8 +17,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the generated id of a query's row by the declared key: {@code pk.fields}, or the table's primary key. A delete must match all
- * values of the old row, since another row may have taken its key by then.
+ * Replaces the generated id of a query's row by the key that the user has declared: {@code pk.fields}, or the table's primary key. A delete must then match all
+ * values of the old row, since another row may have taken its key in the meantime.
  */
 final class RowIds {
 
@@ -36,7 +36,7 @@ final class RowIds {
         this.keys = new ShapeCache<>(rules, shapes, this::keySchema);
     }
 
-    /** Returns the record with the table's key. A tombstone that gets another key gets the deleted row as its value. */
+    /** Returns the record with the declared key in place of its id. A tombstone then gets the deleted row as its value. */
     SinkRecord replace(SinkRecord record) throws RowException {
         SinkRecord row = hasId(record) ? Mirror.rowInHeader(record).orElse(record) : null;
         if (row == null
@@ -63,7 +63,7 @@ final class RowIds {
                 && KEY_NAME.equals(key.schema().name());
     }
 
-    /** Returns whether a tombstone lacks its old row, as after a filter, and the table's key is no single text that could match its id. */
+    /** Returns whether a tombstone can match no row: it has only a generated id, as after a filter, and the table's key is not one column of text. */
     boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null
                 || !hasId(record)

@@ -51,11 +51,11 @@ public final class RowMaker {
     private static final Object UNAVAILABLE = new Object();
 
     /**
-     * A shape with its table.
+     * Maps the records of one shape to the columns of their table.
      *
      * @param inputs one for each column of the target
      * @param fittings one for each input, and then one for each copy
-     * @param behind the columns that must follow the type of their field
+     * @param behind the columns that must be widened, since their field has got a wider type
      */
     record Mapping(
             Target target,
@@ -65,7 +65,7 @@ public final class RowMaker {
             Provenance from,
             BitSet behind) {
 
-        /** A source sends the values beyond a type's range as text, such as infinity. The column may hold them. */
+        /** Returns whether a value needs its column widened. Special values such as infinity don't: sources send them as text, but the column may hold them. */
         boolean isBehind(SinkRecord record, int index) throws ValueException {
             if (!behind.get(index) || from.ownColumn(inputs.get(index).column().name()) != null) {
                 return behind.get(index);
@@ -90,7 +90,7 @@ public final class RowMaker {
     /** The answers of {@link #deletesNothing} by topic, until a table may have been created. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
 
-    /** A table that a source names keeps its topic in another schema. Only its rows tell that, and its tombstones must follow them. */
+    /** The last table of each topic. A table that moves to another schema keeps its topic; only its rows show the move, and tombstones must follow them. */
     private final Map<String, TableName> tablesOfTopics = new HashMap<>();
 
     public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
@@ -113,7 +113,7 @@ public final class RowMaker {
         lacksTable.clear();
     }
 
-    /** Returns whether a record is a tombstone for a missing table, whose columns only a row can tell, or for an id that no row has. */
+    /** Returns whether to skip a tombstone: its table is missing and only a row can define it, or its id can match no row. */
     public boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null || record.key() == null || !rules.deletes() || TableHeader.of(record) != null) {
             return false;
@@ -179,7 +179,7 @@ public final class RowMaker {
     /**
      * Converts many records. Returns null if they have to be converted one by one, which also finds a bad one.
      *
-     * @param first the first of them, which has made a row
+     * @param first the first of them, which {@link #make} has converted already
      */
     public @Nullable RowBlock makeAll(ColumnarSinkRecords records, SinkRecord first) throws RowException {
         return Mirror.hasRowId(first) ? null : blocks.make(records, rules.actionOf(first), mappings.of(first));
@@ -192,7 +192,7 @@ public final class RowMaker {
         }
     }
 
-    /** Creates a missing table, or the missing columns of an empty one, from the {@link TableDescription} in a record, if it has one. */
+    /** Creates a missing table from a record's {@link TableDescription}, if it has one. A description without a row also adds missing columns. */
     public void define(SinkRecord record) throws RowException {
         try {
             TableDescription definition = TableDescription.of(record);
@@ -212,7 +212,7 @@ public final class RowMaker {
         }
     }
 
-    /** Returns whether a description is a query's. That of an empty file has only text, which must not replace a table's types. */
+    /** Returns whether a description's types can be trusted, as a query's can. An empty file describes all columns as text, which must not replace real types. */
     private static boolean hasExactTypes(SinkRecord description) {
         return ResultKey.isKeyOf(description) || Mirror.hasRowId(description);
     }
@@ -223,7 +223,7 @@ public final class RowMaker {
         definition
                 .key()
                 .forEach(name -> keyColumns.field(name, columns.field(name).schema()));
-        // A key that is no column, such as a document's id, is the record's own.
+        // A key that is not among the columns, such as a document's id, comes from the record.
         boolean isInColumns = !definition.key().isEmpty();
         Schema key = isInColumns ? keyColumns.build() : record.keySchema();
         return record.newRecord(
@@ -247,7 +247,6 @@ public final class RowMaker {
         }
     }
 
-    /** Forgets the known tables, which may have changed. */
     public void forget() {
 
         mappings.clear();
@@ -286,7 +285,7 @@ public final class RowMaker {
         }
     }
 
-    /** A table that has refused the row of a null group has none to delete. */
+    /** Refuses a null in a key, unless it is a query's NULL group. A primary key refuses that group's row too, but its delete passes and finds nothing. */
     private static void requireNullableKey(SinkRecord record, TableColumn column) throws ValueException {
         if (!ResultKey.isKeyOf(record)) {
             throw new ValueException("is part of the primary key and null");
@@ -297,7 +296,7 @@ public final class RowMaker {
         }
     }
 
-    /** Returns the loss of the last conversion. A job may have read a number as a key of text, which loses nothing. */
+    /** Returns the loss of the last conversion. A key such as "42" that becomes 42 loses nothing: a job may have read the number as text. */
     private @Nullable Loss lossOf(Input input, @Nullable Object given, @Nullable Object fitted) {
         Loss loss = columnValues.loss();
         return loss == Loss.TEXT_AS_NUMBER
@@ -322,7 +321,7 @@ public final class RowMaker {
         }
     }
 
-    /** Widens a column that is too narrow for a refused record, or splits it. Returns whether the record is to be made again. */
+    /** Widens a column that is too narrow for a refused record, or gives the key its own column. Returns whether to convert the record again. */
     public boolean grow(SinkRecord given) {
         if (!growth.isOn() || given.value() == null) {
             return false;
@@ -382,7 +381,7 @@ public final class RowMaker {
                 tables.terms().of(target.table(), target.columns().get(index).name()));
     }
 
-    /** Returns an update without the unavailable values. In place of an upsert, it must find its row. */
+    /** Returns an update of only the available values. If it stands for an upsert, the row must exist, since it can't be inserted without the others. */
     private SinkRow partial(Target target, @Nullable Object[] values) {
         List<TableColumn> columns = new ArrayList<>();
         List<@Nullable Object> kept = new ArrayList<>();
@@ -414,7 +413,7 @@ public final class RowMaker {
         return mapping;
     }
 
-    /** Fits a table that the sink has made, and that is empty, to a topic's first row. */
+    /** Rebuilds an empty table that the sink has made, if the first row of a new topic needs other columns or another key. */
     private void renewIfOutdated(SinkRecord record) throws RowException {
         StagingTables stagingTables = tables.described().stagingTables();
         Catalog.Table table = tables.takeCleared(record);
@@ -441,7 +440,7 @@ public final class RowMaker {
         }
     }
 
-    /** Leaves out the columns that the database computes. */
+    /** Maps a shape to its table, without the columns that the database computes. */
     private Mapping mapping(Shape shape, boolean deletes) throws RowException {
         Target all = tables.target(shape);
         if (deletes) {

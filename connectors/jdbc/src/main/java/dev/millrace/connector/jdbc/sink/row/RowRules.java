@@ -51,7 +51,7 @@ public record RowRules(
         return new ColumnValues(types, fields.mixesTypes(), zone, dateZone);
     }
 
-    /** Returns whether a record may be written twice. */
+    /** Returns whether writing a record twice has the same effect as writing it once. */
     public boolean isIdempotent(SinkRecord record) {
         return actionOf(record) != SinkRow.Action.INSERT;
     }

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The columns that records with the same topic and fields write.
  *
- * @param record the first one
- * @param inputs keys first
+ * @param record the first record of this shape
+ * @param inputs the columns with the sources of their values, keys first
  * @param copies the fields that share a column with a part of the key
- * @param order the order of the columns in a new table; those that it lacks come first
+ * @param order the order of the columns in a new table; columns that are not listed come first
  */
 record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> copies, List<String> order) {
 
@@ -39,7 +39,7 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
         }
     }
 
-    /** A source whose values are a column of the keys or of the values in a batch. */
+    /** A {@link Source} that can also return a whole column of a columnar batch, from its keys or its values. */
     record BatchSource(Source single, boolean isOfKey, int index) implements Source {
 
         @Override
@@ -62,13 +62,13 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
     record Input(Column column, @Nullable Schema schema, Source source) {}
 
     /**
-     * A field that must equal a part of the key.
+     * A field that shares its column with a part of the key, and so must equal it.
      *
-     * @param index that of the part's input
+     * @param index the index of that part in {@code inputs}
      */
     record Copy(int index, KeyPart part, Input field) {}
 
-    /** Returns the key's columns if the records are a query's result, whose table gets no primary key; else none. */
+    /** Returns the key's columns if the records are a query's groups, as of GROUP BY; else none. A group may be null, so its table gets no primary key. */
     List<String> groups() {
         return inputs.stream()
                 .map(Input::column)

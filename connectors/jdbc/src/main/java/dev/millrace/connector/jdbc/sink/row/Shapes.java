@@ -86,7 +86,7 @@ final class Shapes {
         List<Shape.Copy> copies = new ArrayList<>();
         for (KeyColumns.Choice choice : inferred) {
             KeyPart part = choice.part();
-            // Of two fields with one name, the key's counts.
+            // If key and value have a field of the same name, the key's is written.
             boolean isOwn = part.path().equals(List.of(choice.column()));
             String name = isOwn ? null : Catalog.match(choice.column(), value.keySet());
             Input field = name == null ? null : value.get(name);
@@ -118,7 +118,7 @@ final class Shapes {
                 && !Fields.areIn(record.key());
     }
 
-    /** Returns the columns of a key with unnamed parts; none if the key names them all, or if pk.mode lets it replace a field. */
+    /** Chooses the columns for a key with unnamed parts. Returns none if all parts have names, or if the settings name the columns. */
     private List<KeyColumns.Choice> inferredKey(SinkRecord record, TableName wanted) throws RowException {
         if (infersKey(record)) {
             return List.of(new KeyColumns.Choice(KeyPart.WHOLE, keyColumn(record, wanted)));
@@ -153,7 +153,7 @@ final class Shapes {
         };
     }
 
-    /** Returns the fields for the table's primary key if the value has them, else all that it has. */
+    /** Returns the fields that match the table's primary key. If the table has none, or a field for it is missing, returns all fields. */
     static List<String> keyFields(Catalog.@Nullable Table table, Collection<String> names) {
         List<String> primaryKey = table == null ? List.of() : table.primaryKey();
         List<String> found = primaryKey.stream()
@@ -196,12 +196,12 @@ final class Shapes {
                 ? new Shape.BatchSource(SinkRecord::key, true, 0)
                 : each -> part.read(each).value();
         Input own = single(name, table, first.schema(), first.value(), source);
-        // A job may have read a number as a key of text.
+        // The key takes the field's type, since a job may have read a number as text.
         boolean hasFieldsType = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
         return asKey(field != null && hasFieldsType ? new Input(field.column(), own.schema(), source) : own);
     }
 
-    /** Returns the column that the key's source has named; if the table has none such, that of its primary key. */
+    /** Returns the column for a key that is a single value: the one that its source has named, or else the table's primary key. */
     private String keyColumn(SinkRecord record, TableName wanted) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = tables.find(wanted);
@@ -268,7 +268,7 @@ final class Shapes {
         return inputs;
     }
 
-    /** Adds {@link NearestType} to a query's key and a source's JSON. In the topic, it would change bytes that identify a row. */
+    /** Returns a field's type, marked with {@link NearestType} for a query's key or a source's JSON. A mark in the topic would change the bytes of keys. */
     private static Schema typeOf(Field field, Schema struct) throws RowException {
         try {
             boolean wantsNearest = switch (ConnectTypes.valueType(field.schema())) {
@@ -368,12 +368,12 @@ final class Shapes {
         return new Input(new Column(name, schema, false), schema, source);
     }
 
-    /** The column exists, so the type for a new one is of no account. */
+    /** Returns an input for an existing column. Its type is a placeholder, which only the creation of a column would use. */
     private static Input ofTable(String name, Source source) {
         return new Input(new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false), null, source);
     }
 
-    /** Times become Java's, without a schema: Connect's have neither microseconds nor local timestamps. */
+    /** Returns an input with a type of {@code schemaless.fields}. Times become {@code java.time} values, since Connect's lack microseconds and local timestamps. */
     private static Input declared(String name, Schema schema, Source source) {
         ValueType type = ConnectTypes.valueType(schema);
         if (type != ValueType.DATE && type != ValueType.TIME && type != ValueType.TIMESTAMP) {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The change of a table by a record.
+ * The insert, upsert, update or delete that one record makes in a table.
  *
  * @param values for the driver, one for each column of the target
  * @param unavailable a column that the record has no value for, so that the row must exist; null for a whole row
@@ -37,7 +37,7 @@ public record SinkRow(
         return action == Action.DELETE && target.keys() < values.length;
     }
 
-    /** Returns whether no unique key of the table finds this row. */
+    /** Returns whether this row must be found by a search, since its key has a null or its table has no usable unique key. */
     public boolean isSearched() {
         boolean isSearched = target.isSearched();
         for (int i = 0; i < target.keys(); i++) {
@@ -51,9 +51,9 @@ public record SinkRow(
         UPSERT,
         UPDATE,
         DELETE,
-        /** Deletes the key 'a', but not an 'A' that the table takes for equal. */
+        /** Deletes the key 'a' only if it is stored exactly so, and not as an 'A' that the table's collation treats as equal. */
         DELETE_AS_SPELLED,
-        /** Changes a stored key 'a' to this row's 'A', if the table takes them for equal. */
+        /** Changes a stored key 'a' to this row's 'A', if the table's collation treats them as equal. */
         RESPELL
     }
 
@@ -144,7 +144,7 @@ public record SinkRow(
         return new SinkRow(action, target, changed, unavailable);
     }
 
-    /** Returns an update that sets other columns of this row to null. */
+    /** Returns an update that finds this row by its key, and sets the columns {@code others} to null. */
     public SinkRow clearing(List<TableColumn> others) {
         int kept = target.keys() == 0 ? values.length : target.keys();
         List<TableColumn> columns = new ArrayList<>(target.columns().subList(0, kept));

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds the form in which a column will hold a value. Where only the database knows it, as for an interval, that is asked. One thread. */
+/** Finds the form in which a column will hold a value, for comparisons. It asks the database where only that knows the form, as for an interval. One thread. */
 final class StoredForm {
 
     private static final int ANSWERS_MAX = 1_000;
@@ -38,7 +38,7 @@ final class StoredForm {
         this.isOfSource = isOfSource;
     }
 
-    /** @param wasList whether the sink has written the value from a list */
+    /** Returns a value as the column would hold it. {@code wasList} tells that the sink has written the value from a list. */
     Object of(Object value, boolean wasList) {
         if (dialect.mixesTypes()) {
             return value;

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Compares a table whose rows all go with a new table for its next rows.
+ * Compares a table whose rows are all being replaced with the table that the sink would create for the new rows.
  *
- * @param made the columns that the sink has made, with the fields for them
- * @param key that of a new table
- * @param isOutdated whether the table has another key, a column without a field, or the reverse
+ * @param made the columns that the sink has made, each with its field
+ * @param key the primary key that a new table would have
+ * @param isOutdated whether the table has another key, a column without a field, or no column for a field
  */
 record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean isOutdated) {
 
@@ -55,7 +55,7 @@ record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean 
                 });
     }
 
-    /** A catalog may name a type otherwise than its declaration. A column that has grown stays. */
+    /** Returns whether a column needs another type. It compares kinds, since a catalog may name a type differently. A column that has grown wider is fine. */
     private static boolean differs(ColumnType declared, ColumnType present, SqlTypes types) {
         return switch (declared.kind()) {
             case JSON -> !types.holdsDocuments(present);

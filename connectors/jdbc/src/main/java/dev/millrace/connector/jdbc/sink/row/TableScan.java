@@ -35,10 +35,10 @@ public final class TableScan implements AutoCloseable {
     private final String query;
     private final Connection connection;
 
-    /** Whether it uses the connection of the deletes, whose transaction would lock another one out. */
+    /** Whether the scan uses the sink's own connection, since the open transaction of the deletes would lock a second connection out. */
     private final boolean sharesConnection;
 
-    /** Where a reader keeps the sink from committing, each page has its own query. */
+    /** Whether each page has its own query, as needed in databases where an open query keeps the sink from committing. */
     private final boolean hasPages;
 
     private @Nullable ResultSet result;
@@ -48,7 +48,7 @@ public final class TableScan implements AutoCloseable {
     private boolean hasEnded;
 
     /**
-     * @param others the sink's tables, whose rows are not those of their parent in PostgreSQL
+     * @param others the sink's tables. If one inherits from this table in PostgreSQL, its rows are left out
      * @param locates whether {@link #deletes} are wanted
      */
     public TableScan(Database database, Target target, List<TableName> others, boolean locates) {
@@ -67,7 +67,7 @@ public final class TableScan implements AutoCloseable {
                 sharesConnection ? handle.getConnection() : database.config().open(Map.of()));
     }
 
-    /** A table may be made without the hidden column, or have a column of its name. */
+    /** Returns whether the table has the database's hidden row id. It may lack it, as with WITHOUT ROWID, or have a column of the same name. */
     private boolean hasLocator() {
         List<String> hidden = dialect.rowLocator();
         return !hidden.isEmpty()
@@ -182,7 +182,7 @@ public final class TableScan implements AutoCloseable {
             if (sharesConnection) {
                 statement.closeOnCompletion();
             }
-            // The expected texts are in the database's own styles, so those stay as for a user's query.
+            // Sets the session up as for a user's query, since the expected texts have those formats.
             for (String sql : dialect.reading().setUpSnapshot(true)) {
                 statement.execute(sql);
             }

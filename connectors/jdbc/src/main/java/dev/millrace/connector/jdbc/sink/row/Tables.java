@@ -33,8 +33,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the tables of records, has missing ones created, and remembers them until {@link RowMaker#forget}.
- * Statements that define tables end a transaction in most databases, so all of this happens before a transaction.
+ * Finds the table of each record, creates missing ones, and caches them until {@link RowMaker#forget}. In most databases, CREATE and ALTER end a transaction, so
+ * all of this happens before the rows' transaction.
  */
 public final class Tables {
 
@@ -65,10 +65,9 @@ public final class Tables {
     /** The tables that this task has created, or made rows for, by their names in the catalog. */
     private final Set<TableName> used = new HashSet<>();
 
-    /** A table that counts as missing for a moment. */
+    /** A table that {@link #find} reports as missing while {@link #fits} works out what a new table would look like. */
     private @Nullable TableName hidden;
 
-    /** @param mirroredTopics the topics with the changes of a mirror */
     public Tables(Database database, Rules rules, DescribedTables described, Set<?> mirroredTopics) {
         this.mirroredTopics = mirroredTopics;
         this.database = database;
@@ -81,12 +80,10 @@ public final class Tables {
         return new Alterations(this, database, rules, described);
     }
 
-    /** Returns whether a record's topic has the changes of a mirror. */
     public boolean isMirrored(SinkRecord record) {
         return mirroredTopics.contains(record.originalTopic());
     }
 
-    /** Returns the table of a record. */
     public TableName of(SinkRecord record) throws RowException {
         return described.places().place(provenance(record));
     }
@@ -120,7 +117,7 @@ public final class Tables {
         return described.growth().mayGrow(table, column);
     }
 
-    /** Returns whether a sink has made a column, and no other sink may fill it. */
+    /** Returns whether a sink has made a column, and no second sink writes its table. */
     public boolean isOwn(TableName table, TableColumn column) {
         return mayGrow(table, column) && !described.growth().isShared(table);
     }
@@ -134,17 +131,17 @@ public final class Tables {
         return rules.creates() && described.separatesKeys();
     }
 
-    /** Returns whether a table would follow any change of the columns and key of a record's topic. */
+    /** Returns whether the sink may change a table's columns and key to follow a record's topic, as it may if it has made the table for that topic. */
     public boolean follows(TableName table, SinkRecord record) {
         return separatesKeys() && described.isMadeFor(table, record.originalTopic());
     }
 
-    /** Returns whether a table would be made again for a record that it does not fit. */
+    /** Returns whether a table is empty and was made for this record's new topic, so that it may be rebuilt if the record does not fit. */
     boolean isCleared(TableName table, SinkRecord record) {
         return separatesKeys() && described.isCleared(table, record.originalTopic());
     }
 
-    /** Returns the cleared table of a topic's first row; null for any other table or record. */
+    /** Returns a record's table if it {@linkplain #isCleared may be rebuilt}, and this is the task's first row for it; else null. */
     Catalog.@Nullable Table takeCleared(SinkRecord record) throws RowException {
         Catalog.Table table = record.value() == null ? null : find(of(record));
         return table != null && used.add(table.name()) && isCleared(table.name(), record) ? table : null;
@@ -178,7 +175,7 @@ public final class Tables {
         return rules.evolves() && !described.isPrepared(table);
     }
 
-    /** Returns a shape whose fields each have a column of their own. */
+    /** Returns the shape with one input for each column, where several fields name the same column, as {@code id} and {@code ID} may. */
     Shape merged(Shape shape) throws RowException {
         Catalog.Table table = find(shape.table());
         boolean ignoresCase = rules.foldsNames() || dialect.engine().columnsIgnoreCase();
@@ -294,12 +291,12 @@ public final class Tables {
         }
         var indexes = new KeyIndexes(database);
         if (described.isMadeFor(target.table(), shape.record().originalTopic())) {
-            indexes.create(target.definition(), shape.groups()); // A task may have died before it.
+            indexes.create(target.definition(), shape.groups()); // An earlier task may have died before this.
         }
         return !indexes.isUnique(target.definition(), target.identity());
     }
 
-    /** Refuses upserts that the database would merge or turn into inserts silently. A view has the keys of its table. */
+    /** Fails if upserts would silently merge different rows, or insert duplicates, for lack of the right unique key. A view is not checked. */
     void requireUniqueKey(Target target) {
         if (dialect.keylessUpsert() != Dialect.KeylessUpsert.ADDS_A_ROW) {
             return;

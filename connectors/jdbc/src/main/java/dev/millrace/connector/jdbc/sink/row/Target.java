@@ -7,7 +7,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.List;
 
 /**
- * The columns that rows write. All rows of one shape share one instance.
+ * A table, and the columns of it that some rows write. All rows of one shape share one instance.
  *
  * @param columns keys first
  * @param keys the number of columns that the settings make the key

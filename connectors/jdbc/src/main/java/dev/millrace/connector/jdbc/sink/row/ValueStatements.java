@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Runs the statements whose parameters are values of rows. Those are ready for the driver, and Jdbi would look up a converter for each one. */
+/** Runs statements whose parameters are values of rows. It uses plain JDBC, since Jdbi would look up a converter for each value, which needs none. */
 public record ValueStatements(Connection connection, Dialect dialect) {
 
     /** Runs a statement for each row, with these columns as its parameters. Returns false if the driver reports that one has changed no row. */

@@ -18,12 +18,12 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the changes of a mirror's source that are no growth, in the columns that the sink has made. The mirror sends all rows again
- * after each, so a new column gets the values of old rows too. No value is dropped, and a task may die after any statement.
+ * Follows a mirror's source when it renames its key or gives a column another kind of type, in the columns that the sink has made. The mirror then sends all rows
+ * again, so a new column gets the values of old rows too. No value is dropped, and a task may die after any statement without harm.
  */
 public final class ChangedColumns {
 
-    /** @param widens whether the new type holds the old values */
+    /** The work that changes a column's type, and whether the new type holds the old values. */
     public record Retyping(boolean widens, Runnable work) {}
 
     private static final Pattern ATTRIBUTE_NAME = Pattern.compile("^AS |(?<=\\(|, )(\\w+|\"[^\"]*\") ");
@@ -41,7 +41,7 @@ public final class ChangedColumns {
     /**
      * Returns the work that gives a column its source's new kind of type; null if it needs none. Earlier rows don't fit afterwards.
      *
-     * @param own the definition if its SQL counts
+     * @param own the source's definition if the sink uses its SQL as it is; else null
      */
     public @Nullable Retyping retyping(
             Catalog.Table table,
@@ -89,7 +89,7 @@ public final class ChangedColumns {
         return made == null ? null : () -> rename(table.name(), made, name);
     }
 
-    /** Returns a column's type, with the types of its attributes if its SQL counts. A renamed attribute changes no value. */
+    /** Returns the source's type that a column follows. A composite type includes the types of its attributes, but not their names, which change no value. */
     static String followed(ColumnDefinition definition, boolean isOwn) {
         return definition.userTypes().stream()
                 .filter(type -> isOwn && type.isComposite())
@@ -107,7 +107,7 @@ public final class ChangedColumns {
         };
     }
 
-    /** The sink then misses the column, and adds it. */
+    /** Renames a column to {@code NAME_old}. The sink then finds the column missing, and adds it with the new type. */
     private void setAside(Catalog.Table table, MadeColumn column, String followed) {
         String name = statements.oldName(column.name(), taken -> table.column(taken) != null);
         rename(table.name(), column, name);
@@ -126,7 +126,7 @@ public final class ChangedColumns {
                 .defineAll(handle -> Engine.execute(handle, statements.renaming(table, column.name(), name)));
     }
 
-    /** Keeps new rows from getting a value that their source never had, in a nullable column that it has lost. */
+    /** Drops the default of a column that the source has dropped, so that new rows don't get a value that the source never had. */
     public void removeDefault(TableName table, TableColumn column) {
         JdbiException refusal = statements.attempt(handle -> engine.removeDefault(handle, table, column));
         if (refusal != null) {

@@ -35,14 +35,14 @@ import org.slf4j.LoggerFactory;
 public final class ColumnGrowth {
 
     /**
-     * A value that a row has for a column.
+     * A value for which a column may have to grow.
      *
      * @param field the column as the row would make it
-     * @param value in Java's class; null if the row has none
+     * @param value as a Java object; null if the row has none
      * @param isRefused whether the sink's own conversion refuses it
-     * @param isChanged whether that takes it changed, once the column is known not to grow
+     * @param isChanged whether the conversion would change it, as by rounding, if the column can't grow
      * @param isBehind see {@link #isBehind}
-     * @param definition the source's, if it is of this engine
+     * @param definition the source's column, if the source is the same kind of database
      */
     public record Need(
             TableColumn column,
@@ -65,10 +65,10 @@ public final class ColumnGrowth {
     /** The tables and columns that could not grow. */
     private final Set<List<Object>> fixed = new HashSet<>();
 
-    /** By table and column, the types of the source that the column has left behind, or can't take. They cause no further warning. */
+    /** The source's types that a column has outgrown or can't take, each with its table and column. They cause no further warning. */
     private final Set<List<Object>> passedTypes = new HashSet<>();
 
-    /** The database's reasons, by table and column. */
+    /** The database's reason for each column that it has refused to widen, by table and column. */
     private final Map<List<Object>, String> refusals = new HashMap<>();
 
     ColumnGrowth(Statements statements, TableNotes notes, boolean isOn) {
@@ -127,8 +127,8 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Returns whether the source's column has got a wider type, or the field has become text. The old type could take new values
-     * for others, as a date does 01/02/2020.
+     * Returns whether a column must grow before it takes further values: its source's column has got a wider type, or its field has become text. The old type
+     * might accept new values and misread them, as a date column does the text 01/02/2020.
      */
     public boolean isBehind(
             TableName table, TableColumn column, @Nullable Schema field, @Nullable ColumnDefinition ofSource) {
@@ -189,7 +189,7 @@ public final class ColumnGrowth {
         notes.own(table).forEach(note -> onMade(note, column, List.of()));
     }
 
-    /** Gives the announced columns of a table the types that they have got, after a failed statement or a task that has died. */
+    /** Updates the notes of a table's {@link MadeColumn#ANNOUNCED} columns to their real types, after a statement has failed or a task has died. */
     void settle(TableName name) {
         for (TableNote note : notes.own(name)) {
             Made made = note.made();
@@ -234,7 +234,7 @@ public final class ColumnGrowth {
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
 
-        // A JSON column is kept for the source's own, and so is any whose document is malformed.
+        // A JSON column grows only to avoid rounding, and not if it has its source's own type.
         boolean needsMore = value != null
                 && (column.type().kind() == ColumnType.Kind.JSON
                         ? need.isChanged() && made.sourceType().isEmpty()
@@ -275,7 +275,7 @@ public final class ColumnGrowth {
                 .collect(Collectors.toSet());
     }
 
-    /** Gives a column another type, or warns and returns false. The type holds the column's values, if it has any. */
+    /** Gives a column a type that holds all its values. If the database refuses, it warns and returns false. */
     boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         Optional.ofNullable(made(table, column)).ifPresent(made -> onMade(table, made.with(MadeColumn.ANNOUNCED)));

@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The clauses of a new column, and what they leave out of its definition.
+ * The SQL of a new column, and the parts of its source's definition that this SQL omits.
  *
- * @param value the clause of its default, and its attributes
+ * @param value the DEFAULT clause, and attributes such as ON UPDATE
  */
 record ColumnSql(String start, String value, String required, List<Omitted> omitted) {
 
     /**
      * Returns the forms that a defined column may have, from the most faithful to the plain one.
      *
-     * @param own whether the definition is of this engine
-     * @param plainType the type for its values
+     * @param own whether the source is the same kind of database
+     * @param plainType the type that the column would get without a definition
      */
     static List<ColumnSql> forms(
             Engine engine, boolean own, Column column, ColumnDefinition definition, String plainType, String table) {

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives tables their indexes and constraints after the load, and moves their sequences past the rows. The load is over at the end
- * of a finite input, or after a long pause. While records only trickle, the parts that refuse no row are made. Task's thread only.
+ * Gives tables their indexes and constraints after the load, and moves their sequences past the rows. The load is over at the end of a finite input, or after a
+ * long pause. While records still trickle in, only the indexes that can't refuse a row are made. Task's thread only.
  */
 public final class Completion {
 
@@ -32,7 +32,7 @@ public final class Completion {
 
     private static final long ROUND_MS = 30_000;
 
-    /** In a round. Indexes keep up with more than this. */
+    /** Up to so many records in {@link #ROUND_MS} count as a trickle, which indexes easily keep up with. */
     private static final long TRICKLE_RECORDS_MAX = 150_000;
 
     private final Statements statements;
@@ -44,7 +44,7 @@ public final class Completion {
     private final Sequences sequences;
     private final Set<TableName> withDeletes = new HashSet<>();
 
-    /** A table's constraints that are left, and those that it has got. */
+    /** A table's constraints that are still to be added, and those that are added already. */
     private record Work(TableNote note, Catalog.Table table, List<Constraint> left, List<Constraint> added) {
 
         void onAdded(Constraint constraint, String name) {
@@ -164,7 +164,7 @@ public final class Completion {
                 || note.filled() != statements.hasRows(note.name());
     }
 
-    /** Returns those that wait, unless the user has made the table again. */
+    /** Returns the constraints that a table is still to get; none if the user has recreated the table. */
     private List<Constraint> constraints(TableNote note) {
         TableNote.Made made = note.made();
         TableNote.Pending pending = note.pending();
@@ -213,7 +213,7 @@ public final class Completion {
         }
     }
 
-    /** A constraint that the rows break, or whose parent is missing, is tried again after more rows. */
+    /** Adds a constraint under the first name that the database takes. If rows violate it, or its parent table is missing, it is tried again later. */
     private void add(Work work, ConstraintSql sql, Constraint constraint, List<String> names) {
         Catalog.Table table = work.table();
         Catalog.Table parent = notes.own().stream()

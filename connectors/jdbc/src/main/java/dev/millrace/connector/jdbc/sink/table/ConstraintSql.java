@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the statements that give a table its source's constraints.
  *
- * @param own whether their SQL is that of this engine
+ * @param own whether the source is the same kind of database, so that its SQL can run here
  */
 record ConstraintSql(Engine engine, boolean own) {
 
@@ -51,7 +51,7 @@ record ConstraintSql(Engine engine, boolean own) {
         return keepsName ? List.of(name, longer) : List.of(longer);
     }
 
-    /** Returns a made-up name; if it is too long, the start of its table's name with a hash. */
+    /** Returns {@code name} if the database allows its length; else the start of the table's name with a hash of {@code name}. */
     static String fitting(Engine engine, String table, String name) {
         int kept = table.offsetByCodePoints(0, Math.min(NAME_CHARACTERS_KEPT, table.codePointCount(0, table.length())));
         String cut = table.substring(0, kept) + "_" + Integer.toHexString(name.hashCode());
@@ -69,7 +69,7 @@ record ConstraintSql(Engine engine, boolean own) {
         return statement == null ? null : handle -> Engine.execute(handle, statement);
     }
 
-    /** Returns whether a key refuses other rows here than in its source. */
+    /** Returns whether a constraint loses an option of its source, such as COLLATE or DEFERRABLE, and so may refuse other rows here. */
     boolean losesOptions(Constraint constraint) {
         return constraint.kind().refusesRows()
                 && ownSql(constraint) == null

@@ -27,7 +27,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates tables by their sources' definitions, and notes whose they are. Task's thread only. */
+/** Creates tables from their sources' definitions, and notes which connector has made each for which topic. Task's thread only. */
 public final class DescribedTables {
 
     /**
@@ -36,10 +36,10 @@ public final class DescribedTables {
      * @param isOn whether the sink works from descriptions. If not, it keeps no notes, so no table counts as its own
      * @param grows whether the columns that the sink has made may change
      * @param keepsSchemas whether a table that is named like its source goes to that source's schema
-     * @param keepsSql whether a definition of the same engine counts with its own SQL
-     * @param keepsConstraints whether a table has one row for each row of its source
-     * @param separatesKeys whether the notes last, and no other task could go on with the former columns of a key
-     * @param setting spells the table of an original topic
+     * @param keepsSql whether a source of the same kind of database gives its types and defaults as SQL
+     * @param keepsConstraints whether the source's constraints are copied, which needs one row for each row of the source
+     * @param separatesKeys whether a table's key may be changed, which needs stored notes and a single task
+     * @param setting returns the table that the settings name for a topic
      * @param reads whether the sink reads a topic
      */
     public record Rules(
@@ -64,7 +64,7 @@ public final class DescribedTables {
     private final SearchIndexes searchIndexes;
     private final StagingTables stagingTables;
 
-    /** @param topicsBegun those that the connector has written before this task began */
+    /** @param topicsBegun the topics of which the connector had written records before this task began */
     public DescribedTables(Database database, TableNotes notes, Rules rules, Set<String> topicsBegun) {
         this.engine = database.dialect().engine();
         this.statements = new Statements(database, engine);
@@ -78,7 +78,6 @@ public final class DescribedTables {
         this.searchIndexes = new SearchIndexes(statements, growth);
     }
 
-    /** See {@link TableNotes#renewIds}. */
     public void renewIds() {
         notes.renewIds();
     }
@@ -121,7 +120,7 @@ public final class DescribedTables {
         return new KeySeparation(statements, growth);
     }
 
-    /** A copy may have become a mirror. The keys of the copy would pass a delete on to rows that have got another parent by now. */
+    /** Drops the sink's foreign keys to a table that gets deletes, as when a copy becomes a mirror. They could cascade to rows whose move is yet to come. */
     public void beforeDeletes(TableName table) {
         completion.onDeletes(table);
         List<String> keys =
@@ -155,7 +154,7 @@ public final class DescribedTables {
                 .toList();
     }
 
-    /** Returns whether a table was made for a topic that begins again, and has no rows. */
+    /** Returns whether this connector has made a table for a topic that begins again, and the table has no rows. */
     public boolean isCleared(TableName table, String topic) {
         return !topicsBegun.contains(topic) && isMadeFor(table, topic) && !statements.hasRows(table);
     }
@@ -167,7 +166,7 @@ public final class DescribedTables {
         if (note == null || !isMadeFor(table, topic)) {
             return false;
         }
-        // A task that dies now must not take the table for one that the user has dropped.
+        // The note changes first, so that after a crash the table does not look dropped by the user.
         notes.put(note.with(false, null));
         TableName old = statements.oldName(table);
         statements.database().defineAll(handle -> Engine.execute(handle, statements.renaming(table, old.table())));
@@ -194,7 +193,7 @@ public final class DescribedTables {
         return new EmptiedTables(statements, notes, rules.setting());
     }
 
-    /** @param wanted the table by the settings alone */
+    /** Returns the origin of a record's table. {@code wanted} is the table that the settings name for it. */
     public Provenance provenance(TableName wanted, SinkRecord record) throws ValueException {
         DefinedTable found = rules.isOn() ? DefinedTable.in(record.valueSchema()) : null;
         DefinedTable defined = found != null && found.table().topic().equals(record.originalTopic()) ? found : null;
@@ -216,7 +215,7 @@ public final class DescribedTables {
         growth.forget();
     }
 
-    /** Takes note of a table that exists, before its first row. Only a mirror's topic deletes the rows of a former source. */
+    /** Writes or updates the note of an existing table before its first row. Fails if the table has the rows of another source, which only a mirror deletes. */
     public void onFound(Provenance from, SinkRecord record, Catalog.Table table, boolean isMirrored) {
         if (!rules.isOn()) {
             return;
@@ -242,7 +241,7 @@ public final class DescribedTables {
             checkFormerRows(table, note.origin().topic(), from.topic(), Mirror.isKeyless(record));
         }
         if (note == null || !isKnown || hasOtherSource || isRenamed) {
-            // A copy with other arguments has another name. It takes over the work that the first has left.
+            // A copy with other arguments is another connector. It takes over the first one's pending work.
             TableNote other = growth.maker(table.name());
             if (other != null
                     && other.origin().topic().equals(record.originalTopic())
@@ -276,7 +275,7 @@ public final class DescribedTables {
                 && !rules.reads().test(former);
     }
 
-    /** A new mirror sends all rows, and knows nothing of those that an earlier one has sent. */
+    /** Warns that a table keeps a former topic's rows, since the new mirror does not know them. Fails if they would be duplicated for lack of a key. */
     private void checkFormerRows(Catalog.Table table, String former, String topic, boolean isKeylessMirror) {
         if (isKeylessMirror && table.primaryKey().isEmpty()) {
             throw Code.TABLE_MISMATCH.error(
@@ -301,7 +300,7 @@ public final class DescribedTables {
                 : named.stream().anyMatch(TableNote::prepared);
     }
 
-    /** Notes that a table in use is gone. Its note may not know of its rows yet. */
+    /** Notes that a table was dropped while the sink wrote it. Its stored note may not yet say that it had rows. */
     public void onDropped(TableName table) {
         dropped.add(table);
     }
@@ -336,7 +335,7 @@ public final class DescribedTables {
         List<MadeColumn> announced = table.columns().stream()
                 .map(column -> from.made(column.name(), MadeColumn.ANNOUNCED))
                 .toList();
-        // A task that dies now leaves a table that the next one completes.
+        // The note comes first, so that after a crash the next task completes the table.
         Runnable announce = () -> note(from, table.name(), "", announced, creation);
         if (creation == null || !creation.create(announce)) {
             announce.run();
@@ -362,7 +361,7 @@ public final class DescribedTables {
                 from.origin(rules.setting()), table.parts(), false, false, made, pending, null, List.of()));
     }
 
-    /** If that is refused, the creation of the types warns. */
+    /** Renames the sink's outdated composite types, so that a column's can be created. A refusal is ignored here, since that creation then warns. */
     private void setTypesAside(@Nullable ColumnDefinition column) {
         if (column != null
                 && rules.separatesKeys()
@@ -376,7 +375,7 @@ public final class DescribedTables {
         try {
             plain.run();
         } catch (JdbiException e) {
-            // The user may now make the table, which must not get the announced constraints.
+            // Removes the note, so that a table that the user now makes does not get its constraints.
             TableNote announced = statements.database().isTransient(e) ? null : notes.of(from.wanted());
             if (announced != null) {
                 notes.remove(announced);

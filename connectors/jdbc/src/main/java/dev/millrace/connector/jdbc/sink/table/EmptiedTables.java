@@ -28,7 +28,7 @@ public final class EmptiedTables {
     private final TableNotes notes;
     private final UnaryOperator<String> setting;
 
-    /** @param setting spells the table of a topic */
+    /** @param setting returns the table that the settings name for a topic */
     EmptiedTables(Statements statements, TableNotes notes, UnaryOperator<String> setting) {
         this.statements = statements;
         this.notes = notes;
@@ -36,10 +36,10 @@ public final class EmptiedTables {
     }
 
     /**
-     * Warns of each such table of these topics. A table without a key may be a queue that its reader empties, and is not filled again.
+     * Warns of each emptied table of these topics, and has it written again. A table without a key is not, since it may be a queue that its reader empties.
      *
-     * @param isContinued whether the sink goes on behind records of a topic; else they all come anyway
-     * @param rewrite has a topic written from its beginning, in a transaction
+     * @param isContinued whether the sink has a stored offset for a topic; without one, all records come anyway
+     * @param rewrite resets a topic's stored offsets, in a transaction
      */
     public void find(Set<String> topics, Predicate<String> isContinued, BiConsumer<Handle, String> rewrite) {
         notes.reload();
@@ -78,7 +78,7 @@ public final class EmptiedTables {
                 : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null, List.of());
     }
 
-    /** Without an id, only its columns tell an emptied table from another that the user has made in its place. */
+    /** Returns whether a table has exactly the columns that the sink has made. Without a table id, only this tells it from one that the user has recreated. */
     private static boolean hasOnly(TableNote.Made made, Catalog.@Nullable Table table) {
         return table != null
                 && table.columns().size() == made.columns().size()

@@ -26,7 +26,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the type to which a column grows. It holds the column's values and a new one. Numbers and times are compared as {@link TypeBounds}. */
+/** Chooses the type to which a column grows, so that it holds both its values and a new one. Numbers and times are compared as {@link TypeBounds}. */
 final class GrownTypes {
     private static final Set<Kind> NUMBERS =
             EnumSet.of(Kind.BOOLEAN, Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
@@ -40,7 +40,7 @@ final class GrownTypes {
         this.mixesTypes = dialect.mixesTypes();
     }
 
-    /** Returns whether the database would refuse a value that the sink leaves to it. */
+    /** Returns whether a value is out of a column's range or labels, which the sink's conversion leaves to the database to check. */
     boolean isBeyond(ColumnType column, Object value) {
         if (column.kind() == Kind.ENUM && column.name().regionMatches(true, 0, "ENUM", 0, 4)) {
             return !column.name().contains("'" + value.toString().replace("'", "''") + "'");
@@ -56,10 +56,10 @@ final class GrownTypes {
     }
 
     /**
-     * Returns the declaration; null if no wider type helps.
+     * Returns the SQL of a wider type that holds a value too; null if there is none.
      *
      * @param field the column as the record would make it
-     * @param value in Java's class
+     * @param value as a Java object
      */
     @Nullable
     String of(ColumnType column, Column field, List<Column> keys, Object value) {
@@ -72,7 +72,7 @@ final class GrownTypes {
                 && !Set.of(Kind.JSON, Kind.UUID, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
-        // No reading replaces the earlier versions of a history, so their column has to hold both kinds.
+        // A history keeps its old versions, so its column must hold both kinds of values, as text does.
         boolean isOfHistory = keys.stream().anyMatch(key -> key.name().equals(History.KEY_HASH));
         if (isOfHistory || column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
@@ -95,12 +95,12 @@ final class GrownTypes {
         return null;
     }
 
-    /** SQLite's NUMERIC and its DECIMAL BLOB differ only in their names. */
+    /** Returns whether a wider type would change nothing. In SQLite the names count too, since only they tell NUMERIC from DECIMAL BLOB. */
     private boolean isSame(ColumnType wider, ColumnType column) {
         return holds(column, wider) && (!mixesTypes || wider.name().equalsIgnoreCase(column.name()));
     }
 
-    /** A column of decimals never becomes one of floats, and a decimal of any scale comes before text. */
+    /** Returns a type for a column of numbers and a new number. Decimals never become floats; the last resort is a decimal of any scale. */
     private static Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
         boolean isWhole = column.kind() == Kind.WHOLE_NUMBER || column.kind() == Kind.BOOLEAN;
         if (value instanceof Double || value instanceof Float) {
@@ -151,7 +151,7 @@ final class GrownTypes {
         };
     }
 
-    /** Returns whether a limited text is a step from a column to the text that it should have. */
+    /** Returns whether a text type of limited length, which can be indexed, is worth trying for a column that can't become the {@code wanted} text. */
     boolean isTextBetween(ColumnType column, String limited, String wanted) {
         ColumnType step = types.existing(limited);
         return types.existing(wanted).kind() == Kind.TEXT && holds(step, column) && !holds(column, step);
@@ -161,7 +161,7 @@ final class GrownTypes {
         return !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY).contains(type.kind());
     }
 
-    /** A database that tells two spellings apart refuses the change. */
+    /** Returns an enum's labels in lower case. A database in which case matters refuses a wrong change by itself. */
     private static List<String> labels(ColumnType type) {
         return List.of(type.name()
                 .toLowerCase(Locale.ROOT)
@@ -169,7 +169,7 @@ final class GrownTypes {
                 .split("', ?'", -1));
     }
 
-    /** Returns a column's place in the lattice. Whole numbers count as decimals, as they may have any size, and other kinds as text. */
+    /** Returns the range of a column's values. Whole numbers count as decimals, as they may have any size, and other kinds as text. */
     private static TypeBounds boundsOf(ColumnType column) {
         return switch (column.kind()) {
             case BOOLEAN, WHOLE_NUMBER ->

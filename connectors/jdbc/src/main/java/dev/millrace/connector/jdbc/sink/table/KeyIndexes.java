@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Indexes the tables of queries' results, which have no primary key, since a group may be null. The index is unique unless it would
- * refuse long values. Its name tells its columns.
+ * Indexes the key of a query's result table, which has no primary key because a group may be null. The index is unique unless that would refuse long values. Its
+ * name has a hash of its columns.
  */
 public final class KeyIndexes {
 
@@ -42,7 +42,7 @@ public final class KeyIndexes {
         boolean isWhole = columns.size() == key.size()
                 && parts.equals(
                         Dialect.names(columns).stream().map(dialect::quote).toList());
-        // A table that was set aside keeps the name of its index.
+        // The name includes the table's id, since a renamed former table keeps its index's name.
         String id = table.name() + statements.database().catalog().idOf(table.name());
         JdbiException refusal = parts.isEmpty()
                 ? null
@@ -65,7 +65,7 @@ public final class KeyIndexes {
         return !table.primaryKey().isEmpty() || own(table).findAny().isPresent();
     }
 
-    /** Returns whether a table has the index of another key than this one, which may be empty. */
+    /** Returns whether the sink has indexed a table for another key than {@code key}. With an empty key, any such index counts. */
     public boolean hasOther(Catalog.Table table, List<String> key) {
         return own(table).anyMatch(name -> !name.startsWith(prefixOf(key)));
     }

@@ -9,9 +9,8 @@ import dev.millrace.rows.contract.problem.Code;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Splits a column of the primary key that a field has shared with the record's key, when a row shows that they were equal by chance.
- * The column stays in the primary key under the key's name, and the field gets a copy. The copy has a temporary name until the sink
- * misses the field's column, so a task may die after any statement.
+ * Splits a primary key's column that a field has shared with the record's key, when a row shows that they were equal only by chance. The column stays in the
+ * primary key under a new name, and the field gets a copy. The copy keeps a temporary name until {@link #finish}, so a task may die after any statement.
  */
 public final class KeySeparation {
 
@@ -53,7 +52,7 @@ public final class KeySeparation {
         return refusal == null;
     }
 
-    /** Gives the copy of a missing column its name. Returns whether there was one. */
+    /** Renames the copy that {@link #begin} has made of a column to that column's name. Returns whether there was a copy. */
     boolean finish(TableName table, String column) {
         Catalog.Table found = statements.find(table);
         if (found == null || !found.columns().containsKey(copyOf(column))) {

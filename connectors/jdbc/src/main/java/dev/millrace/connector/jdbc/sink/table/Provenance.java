@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The origin of the records for one table.
  *
- * @param wanted the table by the settings alone
- * @param topic before any transform
- * @param defined null unless the records come from their source's own topic, with its definitions
+ * @param wanted the table that the settings name
+ * @param topic the records' topic before any transform
+ * @param defined the source's definition of the table; null unless the records come straight from that source's topic
  * @param own the sink's engine if it uses the source's SQL as it is, which needs the same kind of database; else null
  */
 public record Provenance(
@@ -37,7 +37,7 @@ public record Provenance(
                 : column.withType(own.wholeType(column, defined.table().options()));
     }
 
-    /** @param setting spells the table of a topic */
+    /** Returns the origin for a table's note. {@code setting} returns the table that the settings name for a topic. */
     TableNote.Origin origin(UnaryOperator<String> setting) {
         String schema = defined == null ? "" : defined.table().schema();
         String table = defined == null ? "" : defined.table().name();

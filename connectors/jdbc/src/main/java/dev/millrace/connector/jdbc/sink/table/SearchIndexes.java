@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds the indexes without which the sink would read a table whole: for a history, and for many deletes in a table without a key that it has made. */
+/** Adds the indexes that spare the sink full table scans: for a history, and for many deletes in a keyless table that the sink has made. */
 public final class SearchIndexes {
 
     private static final Logger LOG = LoggerFactory.getLogger(SearchIndexes.class);
 
-    /** These deletes show the column with the most different values. */
+    /** After so many deletes, the column in which they had the most distinct values gets the index. */
     private static final int SAMPLE_ROWS = 200;
 
     private static final Set<ColumnType.Kind> UNFIT =
@@ -90,7 +90,7 @@ public final class SearchIndexes {
         }
     }
 
-    /** The database refuses the name if an earlier task has created the index. */
+    /** Creates an index. If an earlier task has done so, the database refuses the name, which is harmless. */
     private void create(TableName table, String columns, String definition) {
         String name = "millrace_" + Integer.toHexString((table + "." + columns).hashCode());
         if (statements.attempt("CREATE INDEX " + name + " ON " + statements.quote(table) + " " + definition) == null) {

@@ -24,7 +24,7 @@ final class Sequences {
     private final Statements statements;
     private final Omissions omissions;
 
-    /** The sources' numbers, by the name of each note whose table this task has written. */
+    /** The last numbers of the sources' sequences, for each table that this task has written, by the name of its note. */
     private final Map<String, List<TableNote.Last>> written = new HashMap<>();
 
     private final Set<TableName> withoutSequences = new HashSet<>();

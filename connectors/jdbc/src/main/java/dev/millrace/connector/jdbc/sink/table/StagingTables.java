@@ -29,9 +29,9 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds tables beside their old rows. The new rows go to a staging table, which is created and widened like any table. At the end of the step, the
- * table takes the staging table's columns, key and rows. Where a definition would commit the transaction, that follows at once after it. The step marks
- * the staging table's note as filled, so the next task completes the work after a kill. Task's thread only.
+ * Rebuilds tables while readers still see their old rows. The new rows go to a staging table, which is created and widened like any table. At the end of the
+ * step, the table takes its columns, key and rows. Where DDL would commit the transaction, that swap follows right after the commit. The step marks the staging
+ * table's note as filled, so the next task completes the swap after a kill. Task's thread only.
  */
 public final class StagingTables {
     private final Statements statements;
@@ -41,7 +41,7 @@ public final class StagingTables {
 
     /**
      * @param rows the table's number of rows at the beginning
-     * @param causeToArchive null if all these rows are the sink's own
+     * @param causeToArchive the reason to keep a copy of these rows; null if the sink has written them all
      */
     private record Rebuild(
             TableNote note, long rows, @Nullable String causeToArchive) {}
@@ -60,7 +60,7 @@ public final class StagingTables {
         return TableName.in(table.schema(), name);
     }
 
-    /** Sends the next rows of a table that the sink has made to its staging table. Returns false if a foreign key of the user depends on its rows. */
+    /** Redirects the next rows of a table that the sink has made to its staging table. Returns false if a user's foreign key depends on its rows. */
     public boolean begin(TableName table, @Nullable String causeToArchive) {
         growth.settle(table);
         new Suspension(statements, notes).suspend(table);
@@ -73,7 +73,7 @@ public final class StagingTables {
         return true;
     }
 
-    /** Begins a rebuild that {@link #accept} ends. Its statements commit, so a step's transaction goes first, which would take the staging table with it. */
+    /** Begins a rebuild that {@link #accept} ends. It rolls an open step back first, since a later rollback would undo the staging table too. */
     public boolean beginOutsideStep(TableName table) {
         database.rollBack();
         return begin(table, null);
@@ -97,7 +97,7 @@ public final class StagingTables {
                 .orElse(wanted);
     }
 
-    /** Returns the table in which rows end up. */
+    /** Returns the table that a staging table will replace, or any other table itself. */
     public TableName destination(TableName written) {
         for (TableName table : open.keySet()) {
             if (stagingOf(table).toString().equalsIgnoreCase(written.toString())) {
@@ -107,7 +107,7 @@ public final class StagingTables {
         return written;
     }
 
-    /** Takes note of any new table. A database that refuses the statement only writes more to its log. */
+    /** Keeps a new staging table out of the database's replication. If the database refuses that, it only writes more to its log. */
     void onCreated(TableName table) {
         if (!destination(table).equals(table)) {
             statements.engine().unpublishing(table).ifPresent(statements::attempt);
@@ -143,7 +143,7 @@ public final class StagingTables {
                 .one());
     }
 
-    /** Does the last work of the step's transaction. */
+    /** Ends the rebuilds before the step's commit: archives old rows where needed, marks the staging tables as filled, and swaps them in if DDL allows it. */
     public void complete(LongTransaction transaction) {
         open.forEach((table, rebuild) -> {
             boolean archives = count(table, "") > (rebuild.causeToArchive() == null ? rebuild.rows() : 0);
@@ -210,7 +210,7 @@ public final class StagingTables {
                 database.catalog().orderedPrimaryKey(staging.name())));
     }
 
-    /** As in any write, a column stays NOT NULL until a row has no value for it. The NOT NULL of a primary key goes with that key. */
+    /** Returns the columns that stay NOT NULL, since no new row has a null in them. A column of the old primary key loses its NOT NULL with that key. */
     private Set<String> keptRequired(Catalog.Table table, Catalog.Table staging) {
         Set<String> kept = new HashSet<>();
         for (TableColumn column : table.columns().values()) {
@@ -247,7 +247,7 @@ public final class StagingTables {
         }
     }
 
-    /** Has the rebuilt table take its staging table at the next {@link #settle}, outside any step. */
+    /** Marks a table's staging table as filled, so that the next {@link #settle} swaps it in, outside any step. */
     public void accept(TableName table) {
         Optional.ofNullable(notes.of(stagingOf(table))).ifPresent(note -> notes.put(note.with(true, note.pending())));
     }

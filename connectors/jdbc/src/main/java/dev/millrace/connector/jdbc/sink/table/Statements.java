@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs statements that a table can do without. */
+/** Runs DDL statements that the database may refuse without failing the task, and builds the common ones. */
 record Statements(Database database, Engine engine) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Statements.class);
@@ -107,25 +107,25 @@ record Statements(Database database, Engine engine) {
         return done ? created : List.of();
     }
 
-    /** Returns whether a schema exists by now. */
+    /** Creates a schema if it is missing, and returns whether it exists afterwards. */
     boolean createSchema(String name) {
         return database.catalog().hasSchema(name)
                 || (engine.dialect().tooLong(name) == null
                         && attempt("CREATE SCHEMA IF NOT EXISTS " + quote(name)) == null)
-                || database.catalog().hasSchema(name); // Another sink's transaction may just have brought it.
+                || database.catalog().hasSchema(name); // Another sink may just have created it.
     }
 
     Catalog.@Nullable Table find(TableName table) {
         return database.catalog().find(table);
     }
 
-    /** A table that the user may only write counts as filled. */
+    /** Returns whether a table has rows. One that the sink's user may not read counts as filled. */
     boolean hasRows(TableName table) {
         return database.unlessRefused(() -> database.catalog().hasRow(table, "1 = 1"))
                 .orElse(true);
     }
 
-    /** Returns nothing for a view, or if the catalog can't be read. */
+    /** Returns a table's definition; an empty one for a view, or if the catalog can't be read. */
     Engine.Found read(TableName table) {
         return database.unlessRefused(() -> database.catalog().definition(table, new Omissions()))
                 .orElse(Engine.Found.NOTHING);

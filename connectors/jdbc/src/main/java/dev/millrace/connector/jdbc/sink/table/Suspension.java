@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes back the constraints that the sink has added to a table, and leaves them for {@link Completion} again. The rows of a second
- * load meet those of the first one by one, so they may break a key that holds for either load.
+ * Drops the constraints that the sink has added to a table, until {@link Completion} adds them again. A second load replaces the first one's rows one by one, so
+ * the mix of both may violate a key that holds for each load alone.
  */
 record Suspension(Statements statements, TableNotes notes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
 
-    /** Returns whether it has dropped one. The foreign keys go first, since they may need a unique key. */
+    /** Drops a table's added constraints, and returns whether there were any. The foreign keys go first, since they may need a unique key. */
     boolean suspend(TableName table) {
         TableNote own = noteOf(table);
         if (own == null || own.addedConstraints().isEmpty()) {
@@ -76,7 +76,7 @@ record Suspension(Statements statements, TableNotes notes) {
         return notes.own(table).stream().findFirst().orElse(null);
     }
 
-    /** Forgets a constraint that the user has dropped already. */
+    /** Drops the chosen constraints of a note's table, and notes them as pending. One that the user has dropped already is forgotten. */
     private boolean drop(String name, Predicate<Constraint> chosen) {
         TableNote note = notes.own().stream()
                 .filter(each -> each.origin().name().equals(name))
@@ -90,7 +90,7 @@ record Suspension(Statements statements, TableNotes notes) {
         TableNote.Added kept = new TableNote.Added(
                 added.engine(),
                 added.constraints().stream().filter(chosen.negate()).toList());
-        // A task that dies now leaves them to the next one.
+        // The note changes first, so that after a crash the next task adds them again.
         notes.put(withPending(note, added.engine(), all));
         List<Constraint> dropped = all.stream()
                 .filter(each -> statements.attempt(statements.engine().drop(note.name(), each)) == null)

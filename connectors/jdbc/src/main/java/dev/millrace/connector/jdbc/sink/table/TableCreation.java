@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCreation {
 
-    /** How much of the definition an attempt has. */
+    /** How much of the source's definition an attempt uses: all, only the column forms that the database takes, or those without the table's options. */
     private enum Attempt {
         ALL,
         TAKEN_COLUMNS,
@@ -49,7 +49,7 @@ final class TableCreation {
     private final List<String> types = new ArrayList<>();
     private final Map<String, ColumnSql> taken = new HashMap<>();
 
-    /** These are of the last attempt. */
+    /** The parts of the definition that the last attempt has omitted. The next field has those that it has put off. */
     private final List<Omitted> omitted = new ArrayList<>();
 
     private final List<Constraint> later = new ArrayList<>();
@@ -57,8 +57,8 @@ final class TableCreation {
     /**
      * Prepares the table.
      *
-     * @param own whether the definition's SQL counts
-     * @param keepsConstraints whether the table has one row for each of its source
+     * @param own whether the source's SQL is used as it is
+     * @param keepsConstraints whether the table has one row for each row of its source
      */
     TableCreation(Statements statements, NewTable table, DefinedTable defined, boolean own, boolean keepsConstraints) {
         this.statements = statements;
@@ -72,9 +72,9 @@ final class TableCreation {
     }
 
     /**
-     * Returns whether the table exists now. If not, it can have none of its columns' definitions.
+     * Creates the table, and returns whether it exists. After false, the caller creates a plain one.
      *
-     * @param beforeEach stores the work that is left if the next attempt succeeds
+     * @param beforeEach runs before each attempt, to store the work that would be left after it
      */
     boolean create(Runnable beforeEach) {
         if (own) {
@@ -94,7 +94,7 @@ final class TableCreation {
         return false;
     }
 
-    /** Returns the work after the load. */
+    /** Returns the work that is left for after the load. */
     TableNote.Pending pending(List<TableNote.Last> sequences) {
         return new TableNote.Pending(own ? engine.name() : "", List.copyOf(later), sequences, List.copyOf(omitted));
     }
@@ -150,7 +150,7 @@ final class TableCreation {
         return before;
     }
 
-    /** MySQL's usual id is a decimal by its range, and other engines number only their own integers. */
+    /** Returns whether a column is MySQL's usual BIGINT UNSIGNED id. By its range it would become a decimal, for which other databases have no sequence. */
     private boolean isUnsignedId(ColumnDefinition column) {
 
         Dialect source = own ? null : Dialects.named(defined.table().engine());
@@ -229,7 +229,7 @@ final class TableCreation {
         return " " + engine.plainOptions();
     }
 
-    /** Leaves the constraints for later, or out. Returns the clauses of those that can't be added later. */
+    /** Sorts the constraints into those to add after the load and those to omit. Returns the clauses of the rest, which CREATE TABLE must have. */
     private List<String> sortConstraints(Attempt attempt) {
         later.clear();
         List<String> clauses = new ArrayList<>();
@@ -259,7 +259,7 @@ final class TableCreation {
         return clauses;
     }
 
-    /** An enforced key would refuse all rows until its parent exists. */
+    /** Returns a constraint's clause for CREATE TABLE, or null. An enforced foreign key is omitted: it would refuse all rows until its parent exists. */
     private @Nullable String clause(Constraint constraint) {
         Constraint.Parent parent = constraint.parent();
         if (parent == null) {

@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sink must know about one of its tables at a later start.
+ * The facts about a table that the sink stores for its later starts.
  *
  * @param table the parts of its name
- * @param prepared whether the user has made it. A table that an earlier version has written is neither that nor made.
+ * @param prepared whether the user has made it. A table of an earlier release is neither prepared nor {@code made}
  * @param filled whether it had rows when the sink last looked
- * @param stamp see {@link TableStamps}; empty until the sink has looked at the table as it has left it
+ * @param stamp see {@link TableStamps}; empty after the sink has changed the table, until it takes a new stamp
  */
 public record TableNote(
         Origin origin,
@@ -26,11 +26,11 @@ public record TableNote(
         List<Long> stamp) {
 
     /**
-     * The records of the table.
+     * The source of the table's records.
      *
-     * @param name the table by the settings alone, which identifies the note
-     * @param setting the table of the original topic, as the settings spell it
-     * @param schema this and the next name the source's table, if it is defined
+     * @param name the table that the settings name for the records, which identifies the note
+     * @param setting the table that the settings name for the topic before any transform
+     * @param schema with {@code table}, the name of the source's table; both are empty if it is not known
      */
     public record Origin(String name, String topic, String setting, String schema, String table) {}
 
@@ -57,14 +57,14 @@ public record TableNote(
     }
 
     /**
-     * A column, as long as it has this type.
+     * A column that the sink has made. It counts as the sink's only as long as it has this type.
      *
-     * @param sourceType that of its definition, if the source is of the same engine
-     * @param followed the last known type in its source, of any engine; empty after it has grown
+     * @param sourceType its type in the source, if that is the same kind of database
+     * @param followed its last known type in a source of any kind; empty after it has grown
      */
     public record MadeColumn(String name, String type, String sourceType, String followed) {
 
-        /** The type while a statement makes or changes the column. Most databases can't commit that with the note. */
+        /** The noted type while a statement adds or changes the column, since most databases can't commit DDL together with the note. */
         static final String ANNOUNCED = "";
 
         MadeColumn with(String otherType) {
@@ -73,9 +73,9 @@ public record TableNote(
     }
 
     /**
-     * The work after the load.
+     * The work that is left for after the load.
      *
-     * @param engine that of the constraints' SQL; empty if only their columns count
+     * @param engine the kind of database whose SQL the constraints have; empty if only their columns are used
      */
     public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {
         static final Pending NONE = new Pending("", List.of(), List.of(), List.of());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The notes on the tables of a database. They are rows of the table of offsets; without that, they last as long as the task. */
+/** Stores the {@link TableNote}s of a database as rows of the table of offsets. Without that table, they last only as long as the task. */
 public final class TableNotes {
 
     /**
@@ -37,12 +37,12 @@ public final class TableNotes {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableNotes.class);
 
-    /** Keeps the notes out of the connector's own rows, which it reads often. */
+    /** The prefix of the connector's name in the notes' rows. It keeps them apart from the connector's offsets, which are read often. */
     private static final String OWNER = "tables of ";
 
     private static final int NO_PARTITION = -1;
 
-    // Places among the columns of the store. Those before them are its key.
+    // Indexes in Store.columns. The columns before OFFSET are the primary key.
     private static final int OFFSET = 3;
     private static final int TEXT = 4;
 
@@ -135,10 +135,7 @@ public final class TableNotes {
         return store == null ? "" : idOf(store.table());
     }
 
-    /**
-     * Returns whether a table is still the one that a sink has made. If the table of offsets has another id too, both were restored from a
-     * dump.
-     */
+    /** Returns whether a table is still the one that a sink has made, by its id. If the table of offsets has a new id too, both were restored from a dump. */
     boolean isStillMade(TableNote note) {
         TableNote.Made made = note.made();
         return made != null
@@ -234,7 +231,7 @@ public final class TableNotes {
         return isReplaced.get();
     }
 
-    /** Changes a note in the caller's transaction. It counts here after a {@link #reload}. */
+    /** Writes a note in the caller's transaction. This object sees the change only after a {@link #reload}. */
     void write(Handle handle, TableNote note) {
         write(handle, Objects.requireNonNull(store), note);
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the schema and the name of a described table, and lets the table follow its source to others. Task's thread only. */
+/** Chooses the schema and the name of a described table, and moves or renames the table when its source is moved or renamed. Task's thread only. */
 public final class TablePlaces {
 
     private final Statements statements;
@@ -36,7 +36,7 @@ public final class TablePlaces {
         present.clear();
     }
 
-    /** Returns the table of some records. A copy stays where it has begun. */
+    /** Returns the table for some records. A table that the connector has begun to write keeps its schema and name. */
     public TableName place(Provenance from) {
         TableName wanted = from.wanted();
         DefinedTable defined = from.defined();
@@ -51,7 +51,7 @@ public final class TablePlaces {
         }
         TableName ofSource = placeOf(defined.table(), wanted);
         if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
-            // The schema or hash in a namesake's topic may make its name too long. Users shorten their own names.
+            // A topic's name with a schema or hash may be too long for a table. Only such names are cut.
             String own = defined.table().name();
             boolean isMadeUp = wanted.parts().size() == 1
                     && wanted.table().length() <= from.topic().length()
@@ -72,7 +72,7 @@ public final class TablePlaces {
         return wanted;
     }
 
-    /** Returns a table's own name, unless the connector has begun it under that of its topic, when its source sent none. */
+    /** Returns the name that a source gives its table, unless the connector has already begun that table under its topic's name. */
     public TableName begunAs(TableName own, TableName ofTopic, String topic) {
         boolean isBegun = notes.own().stream()
                 .map(TableNote::origin)
@@ -88,8 +88,8 @@ public final class TablePlaces {
     }
 
     /**
-     * Returns the work that renames the sink's own table after the source that has taken over its topic; null if it needs none. That source's name
-     * has another letter case, or another schema. A mirror's topic has only the differences, so they must meet the former rows.
+     * Returns the work that renames or moves the sink's own table, when its topic's source has got another letter case or another schema; else null. A mirror's
+     * topic then has only the differences, so they must be applied to the former rows.
      *
      * @param placed the result of {@link #place}
      */

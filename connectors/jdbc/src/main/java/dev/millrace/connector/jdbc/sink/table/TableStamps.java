@@ -21,12 +21,12 @@ public final class TableStamps {
         this.notes = notes;
     }
 
-    /** Call it before an own statement that may rebuild a table, and that its note does not show. */
+    /** Clears a table's stamp. Call it before a statement of the sink that may rebuild the table without changing its note. */
     public void clear(TableName table) {
         notes.own(table).forEach(note -> notes.put(note.withStamp(List.of())));
     }
 
-    /** Stamps the tables of some topics that this task has just made or altered, so that no change of others passes as a part of that. */
+    /** Stamps the tables that this task has just made or altered. If that waited, a change by others could pass as the sink's own. */
     public void renewOwnChanges(Predicate<String> topics) {
         notes.takeUnstamped().stream()
                 .filter(table -> notes.own(table).stream()
@@ -35,7 +35,7 @@ public final class TableStamps {
                 .forEach(this::renew);
     }
 
-    /** Stores a table's present stamp, and returns whether a fact of its former one has ceased to hold. A new column or partition ends none. */
+    /** Stores a table's present stamp. Returns whether a fact of the former stamp is gone; a column or partition that was only added does not count. */
     public boolean renew(TableName table) {
         List<TableNote> own = notes.own(table);
         if (own.isEmpty()) {

@@ -25,7 +25,7 @@ public final class ForeignChanges {
         this.hasAllRows = hasAllRows;
     }
 
-    /** Compares a table with the sink's last look at it. */
+    /** Warns if a table was emptied, altered or has lost rows since the sink's last look at it. */
     void check(TableName table, Set<String> topics, Count before, Count now) {
         boolean isAltered = described.stamps().renew(table);
         if (isAltered) {
@@ -54,7 +54,7 @@ public final class ForeignChanges {
                         Term.VERIFY));
     }
 
-    /** Returns whether it has reported the table. One without a key may be a queue that its reader empties. */
+    /** Warns of a dropped or emptied table, and returns whether it has. An empty table without a key is fine: it may be a queue that its reader empties. */
     private boolean reportLoss(TableName name, Set<String> topics, boolean isEmpty) {
         Catalog.Table table = parts.database().catalog().find(name);
         boolean isLoss = table == null || (isEmpty && new KeyIndexes(parts.database()).hasKey(table));

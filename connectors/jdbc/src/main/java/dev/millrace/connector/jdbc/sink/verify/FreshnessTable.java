@@ -28,7 +28,7 @@ final class FreshnessTable {
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
             new Column("AS_OF", Schema.INT64_SCHEMA, false));
 
-    /** An idle sink changes 20 rows a second at most. */
+    /** The pause between updates for each row, so that an idle sink updates at most 20 rows a second. */
     private static final long PAUSE_MS_PER_ROW = 50;
 
     private record Row(String table, String connector) {}
@@ -45,7 +45,7 @@ final class FreshnessTable {
         this.config = config;
     }
 
-    /** A table keeps its row while the figures lack the time of one of its topics. */
+    /** Writes each table's time if that is due. A table's row stays as it is while the time of one of its topics is unknown. */
     void update(Map<TableName, Set<String>> tables, TargetFigures figures, long nowMs) {
         if (nowMs < dueMs) {
             return;
@@ -108,7 +108,7 @@ final class FreshnessTable {
                 .map(table -> new Row(table.getKey().toString(), config.connector()));
     }
 
-    /** Returns the rows of deleted sinks whose tables this one has taken over. Sinks of other clusters may write the same tables. */
+    /** Returns the rows of deleted sinks whose tables this sink has taken over. The rows of other clusters' sinks stay, since those may still run. */
     private Stream<Row> ofFormerSinks(Set<Row> rows, Set<String> current, TargetFigures figures) {
         List<Row> unknown = rows.stream()
                 .filter(row ->
@@ -118,7 +118,6 @@ final class FreshnessTable {
         return unknown.stream().filter(row -> peers.contains(row.connector));
     }
 
-    /** Finds or creates the table. */
     private Catalog.Table prepare() {
         Catalog catalog = database.catalog();
         TableName name = TableName.in(config.offsetsTable().schema(), OwnTables.FRESHNESS);

@@ -13,7 +13,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the rows of a table whose keys are in a sealed log of {@link KeyLogs}, and in no live one. */
+/** Deletes the rows that an earlier topic has written and no present one has: their keys are in a sealed log of {@link KeyLogs}, and in no live log. */
 final class JdbcFormerRows implements FormerRows {
 
     private final JdbcTarget target;
@@ -116,7 +116,7 @@ final class JdbcFormerRows implements FormerRows {
         return missing.stream().noneMatch(target.query(this::liveKeys)::contains);
     }
 
-    /** Returns the number of rows that it has tried to delete. */
+    /** Scans the table once and deletes the former rows. Returns how many it has tried to delete. */
     private long removeOnce() {
         target.query(this::liveKeys).stream().forEach(candidates()::remove);
         var found = new AtomicLong();
@@ -132,7 +132,7 @@ final class JdbcFormerRows implements FormerRows {
         return found.get();
     }
 
-    /** Locks the tasks out of a transaction of deletes, and fails it if they have written one of its keys again. */
+    /** Blocks the sink's tasks during a transaction of deletes, and fails it if a task has written one of the keys again. */
     private void requireUnwritten(Handle handle) {
         logs.lock(handle);
         List<KeyLogs.End> ends = live(handle).stream()

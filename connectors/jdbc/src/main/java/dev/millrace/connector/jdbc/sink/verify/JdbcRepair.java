@@ -37,10 +37,10 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes and writes single rows, in batches, and leaves the offsets alone. Rows to remove are found by reading their table, since
- * their text is no parameter for each type, and a table without a key has no index.
+ * Removes and writes single rows for a repair, in batches, and leaves the offsets alone. It finds the rows to remove by scanning their table, since not every
+ * type can be compared with a parameter of text, and a table without a key has no index.
  *
- * <p>Where the sink only inserts, a wrong row is updated by the table's primary key, or else stays until the right ones are written.
+ * <p>Where the sink only inserts, a wrong row is updated by the table's primary key. Without one, it stays until the right rows are written.
  */
 final class JdbcRepair implements TargetRepair {
 
@@ -105,7 +105,7 @@ final class JdbcRepair implements TargetRepair {
         removalCount = 0;
     }
 
-    /** Returns whether one of the tables had rows to remove. */
+    /** Deletes the pending rows of the chosen tables, and returns whether there were any. */
     private boolean removeFrom(Predicate<Target> isChosen) {
         int before = removals.size();
         for (String table : List.copyOf(removals.keySet())) {
@@ -120,7 +120,7 @@ final class JdbcRepair implements TargetRepair {
         return removals.size() < before;
     }
 
-    /** Equal rows go first, since a table may have a key twice. Returns whether the scan has met all wanted rows. */
+    /** Deletes wanted rows in one scan. Returns false if its limit has cut the scan short. Exact matches go first, since a table may have a key twice. */
     private boolean removeSome(Target target, Removals wanted) {
         var layout = new TargetRow.Layout("", target.names(), target.keys());
         List<SinkRow> found = new ArrayList<>();
@@ -190,13 +190,13 @@ final class JdbcRepair implements TargetRepair {
                 maker.forget();
                 make(record);
             } else {
-                removals.clear(); // The record may not tell its table.
+                removals.clear(); // Delete nothing more: any wrong row could be this record's.
                 refuse(e::reason);
             }
         }
     }
 
-    /** An update keeps the columns of others, and the rows that refer to this one. */
+    /** Returns the action for a row that the sink would insert. It prefers an update, which keeps other writers' columns and the row's children. */
     private SinkRow.Action actionOf(SinkRecord record, SinkRow inserted) throws RowException {
         if (isByKey(inserted.target().keys())) {
             return SinkRow.Action.UPSERT;
@@ -254,7 +254,7 @@ final class JdbcRepair implements TargetRepair {
         }
     }
 
-    /** The connection is the target's. */
+    /** Does nothing, since {@link JdbcTarget} owns the connection. */
     @Override
     public void close() {}
 }

@@ -48,7 +48,7 @@ public final class JdbcTarget implements SinkTarget {
 
     private record Connected(Database database, ExpectedRows rows) {}
 
-    /** For so long, a reading begins again if the sink has committed at its start. */
+    /** For this long, a table's scan starts over whenever the sink has committed just as it began. */
     private static final long RETRY_NS_MAX = 10_000_000_000L;
 
     private final JdbcSinkConfig config;
@@ -61,7 +61,7 @@ public final class JdbcTarget implements SinkTarget {
         this.address = config.dialect().shown(config.connection().url());
     }
 
-    /** A server has many names, so only that of the database counts. */
+    /** Returns an address with only the database's name, since one server can have many host names. */
     @Override
     public String address() {
         return "jdbc:" + address.substring(Math.max(address.lastIndexOf('/'), address.lastIndexOf(':')) + 1);
@@ -109,7 +109,7 @@ public final class JdbcTarget implements SinkTarget {
         return read(table, rows, config.exactlyOnce() && call(open -> stored.findTable()) ? stored::written : Map::of);
     }
 
-    /** A query sees one state of its table. That state has the offsets that are the same before and after the query's start. */
+    /** Reads a table, and returns the stored offsets that its rows correspond to. They are known only if they were the same before and after the query began. */
     private Map<TopicPartition, Long> read(
             String table, Consumer<TargetRow> rows, Supplier<Map<TopicPartition, Long>> offsets) {
         Target target = call(Connected::rows).target(table);
@@ -162,7 +162,7 @@ public final class JdbcTarget implements SinkTarget {
         });
     }
 
-    /** A renamed table would take its views and grants along. */
+    /** Copies a table's rows to a new table. A rename would take the table's views and grants along. */
     private void copy(TableName from, TableName to) {
         String sql = "CREATE TABLE " + config.dialect().quote(to) + " AS SELECT * FROM "
                 + config.dialect().quote(from);
@@ -243,7 +243,6 @@ public final class JdbcTarget implements SinkTarget {
         Optional.ofNullable(keyLogs()).ifPresent(logs -> logs.noteInput(topicIds, checksum));
     }
 
-    /** See {@link dev.millrace.rows.connect.verify.VerifiableSink#writeFreshness}. */
     public void writeFreshness(Map<String, Long> asOfMs, Set<String> connectors) {
         if (config.writesFreshness() && config.exactlyOnce()) {
             var figures = new TargetFigures();

@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Counts the rows of tables in a small share of the task's time, and has each count checked for the changes of others. Task's thread only. */
 final class RowCounts {
-    /** Beyond this, a server's own estimate stands in. */
+    /** For a table with more rows than this, the server's estimate replaces a count. */
     private static final long EXACT_MAX = 100_000;
 
     private static final long WITHOUT_ESTIMATE_MAX = 1_000_000;
@@ -29,17 +29,17 @@ final class RowCounts {
     private static final int IDLE_PAUSE_PER_WORK = 400;
     private static final long PAUSE_MS_MAX = 20_000;
 
-    /** Others may change a table too, and a server renews its estimate some time after a change. */
+    /** The most tables without new records to count in a round. Even their counts can change, by other writers or by a server's late estimate. */
     private static final int UNCHANGED_PER_ROUND = 30;
 
     /**
-     * @param version the sum of its topics' offsets at that time
+     * @param version the sum of the stored offsets of the table's topics at the time of the count
      * @param rows negative if unknown
      */
     record Count(long version, long rows, long atMs) {
         static final Count NONE = new Count(-1, -1, Long.MIN_VALUE);
 
-        /** Returns whether more rows have gone since this count than records have come. An estimate may be twice too high. */
+        /** Returns whether more rows have gone by a later count than its new records could have deleted. An estimate is halved, since it may be too high. */
         boolean hasLostRowsBy(Count later) {
             long surely = rows > EXACT_MAX ? rows / 2 : rows;
             return later.rows >= 0 && later.version >= version && surely - later.rows > later.version - version;

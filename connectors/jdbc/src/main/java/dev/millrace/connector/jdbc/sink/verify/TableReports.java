@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exchanges the {@link TargetFigures} with the worker. No failure here stops the rows. Task's thread only. */
+/** Reports the tables' row counts to the worker, and writes their freshness to the target. A failure here never stops the sink. Task's thread only. */
 public final class TableReports {
     private static final Logger LOG = LoggerFactory.getLogger(TableReports.class);
     private static final long RETRY_MS = 60_000;
@@ -63,7 +63,7 @@ public final class TableReports {
         }
     }
 
-    /** A table that was noted before its creation is also known without its schema. */
+    /** Returns the tables of these topics. It skips staging tables, and the names without a schema that tables had before they were created. */
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
         tables.values().removeIf(topics -> Collections.disjoint(ownTopics, topics));

@@ -62,7 +62,7 @@ public final class TargetCheck {
         return found;
     }
 
-    /** Returns the tables as a task would place them, without creating that of the offsets. */
+    /** Returns the tables as a task would see them, but does not create the table of offsets. */
     static Tables tables(JdbcSinkConfig config, Database database) {
         return new Tables(database, config.tableRules(), described(config, database), Set.of());
     }

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One attempt to write the rows of a {@link WaitingRoom}, under its lock. Leaves each row that stays with its state. */
+/** One attempt to write the rows of a {@link WaitingRoom}, under its lock. Each row that keeps waiting gets the reason as its state. */
 final class Attempt {
 
     private final WaitingRoom room;
     private final ForeignKeys foreignKeys;
     private final WaitingWriter writer;
 
-    /** Rows whose later changes must not overtake a failed change. */
+    /** The rows of which a change has failed in this attempt. Their later changes are skipped, so that they don't overtake it. */
     private final Set<WaitingRow.Identity> failed = new HashSet<>();
 
     Attempt(WaitingRoom room, ForeignKeys foreignKeys, WaitingWriter writer) {
@@ -72,7 +72,7 @@ final class Attempt {
         }
     }
 
-    /** Returns the rows, and then updates for those with nulls, unless a later change has replaced them. */
+    /** Returns the rows to send: first with nulls in the foreign keys that break a cycle, and then the updates that fill those nulls in. */
     private static List<SinkRow> rows(List<Write> writes) {
         List<SinkRow> rows = new ArrayList<>();
         Set<WaitingRow.Identity> unfinished = new HashSet<>();
@@ -97,7 +97,7 @@ final class Attempt {
         return rows;
     }
 
-    /** Drops a blocked change when a later one replaces the row. Its parent may have come and gone before it was read. */
+    /** Drops a blocked change when a later change replaces the whole row. Its parent may have been inserted and deleted again, and so would never come. */
     private void dropSuperseded() {
         Map<WaitingRow.Identity, List<WaitingRow>> changes = new HashMap<>();
         List<WaitingRow> superseded = new ArrayList<>();

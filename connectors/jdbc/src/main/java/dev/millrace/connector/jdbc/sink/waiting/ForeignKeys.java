@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the database which rows its foreign keys would refuse, many rows in one query. The answers only save attempts: the
- * database's own checks decide about each row.
+ * Asks the database which rows its foreign keys would refuse, many rows in one query. The answers only spare futile writes: the database's own checks still
+ * decide about each row.
  */
 public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
@@ -63,7 +63,7 @@ public final class ForeignKeys {
         return ranks.computeIfAbsent(table, absent -> rankOf(table, key -> true));
     }
 
-    /** The rank is the number of tables that the counting keys lead to, with the table itself. */
+    /** Returns the rank by only some foreign keys: the number of tables that they lead to, including the table itself. */
     int rankOf(TableName table, Predicate<ForeignKey> counts) {
         List<TableName> found = new ArrayList<>(List.of(table));
         for (int i = 0; i < found.size(); i++) {

@@ -4,19 +4,18 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.function.Predicate;
 
 /**
- * Decides when a blocked row becomes a bad record. While any records arrive, the copy of a database may still come to the
- * row's parent.
+ * Decides when a row that a foreign key blocks becomes a bad record. It waits on while any records arrive, since those may yet bring its parent.
  *
  * @param waitMs the least time that a row waits
  * @param mayWrite whether the connector's records can go to a table
  */
 public record Patience(long waitMs, Predicate<TableName> mayWrite) {
 
-    /** A partition that goes on for this many waits after a row is an endless stream, not the copy of a table. */
+    /** If a row's partition still gets records after this many times {@code waitMs}, it is an endless stream, and the row stops waiting. */
     private static final int STREAM_WAITS = 15;
 
     /**
-     * The times that decide about a row.
+     * The times that decide whether a row has waited long enough.
      *
      * @param sinceMs when it began to wait
      * @param partitionMs when the last record of its partition arrived

@@ -16,7 +16,7 @@ final class WaitingPartition {
     /** When the last of its records was delivered. */
     long arrivalMs;
 
-    /** Whether its further records are left in the topic for now. */
+    /** Whether its waiting rows fill their share of the memory, so that further records are left in the topic for now. */
     boolean full;
 
     void add(WaitingRow row) {

@@ -59,7 +59,7 @@ final class WaitingRoom {
         return partition.bytes > partOf(bytesMax);
     }
 
-    /** Returns the memory for the rows of one partition; no limit while all rows together are within theirs. */
+    /** Returns the memory for the rows of one partition. There is no limit as long as all partitions together stay within {@code bytesMax}. */
     long partOf(long bytesMax) {
         long bytes = partitions.values().stream().mapToLong(each -> each.bytes).sum();
         return bytes > bytesMax ? bytesMax / (2L * partitions.size()) : Long.MAX_VALUE;

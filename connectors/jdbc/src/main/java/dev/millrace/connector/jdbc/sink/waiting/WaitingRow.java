@@ -40,7 +40,7 @@ public final class WaitingRow {
     @Nullable
     ForeignKey blocker;
 
-    /** Whether it refers to itself through other rows, and no key among them can be opened. */
+    /** Whether the row is in a cycle of foreign keys, none of which is deferrable or nullable. */
     boolean inCycle;
 
     WaitingRow(WaitingPartition partition, SinkRecord record, SinkRow row, long sinceMs) {
@@ -92,7 +92,7 @@ public final class WaitingRow {
                         + " has a foreign key to a row that table " + blocker.parent() + " lacks";
     }
 
-    /** Returns the end of a message about an overdue row whose parent may be in a topic; else "". */
+    /** Returns the advice that ends the message about an overdue row; empty unless a cycle or a lack of memory keeps its parent away. */
     public String remedy() {
         if (inCycle) {
             return ": the rows refer to each other in a cycle, so make one of their foreign keys deferrable or nullable";

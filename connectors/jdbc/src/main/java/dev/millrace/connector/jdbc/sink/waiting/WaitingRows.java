@@ -16,15 +16,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The waiting rows of a task. Later records of their partitions go on, except those that change the same rows. A task without
- * waiting rows takes no lock. Task's thread only.
+ * The rows of a task that wait for a foreign key. Later records of their partitions are written, except those that change the same rows. A task without waiting
+ * rows takes no lock. Task's thread only.
  */
 public final class WaitingRows implements AutoCloseable {
 
     /** The pause between attempts while no records arrive; other programs may write the parents. */
     private static final long QUIET_PAUSE_MS = 1_000;
 
-    /** The pause after an attempt, as a multiple of the time that it spent in vain. */
+    /** The pause after an attempt is this many times the time that it spent on rows that keep waiting. */
     private static final int PAUSE_FACTOR = 4;
 
     /** Limits the time for setting rows aside in one call, since the worker must poll in between. */
@@ -128,14 +128,14 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns the memory for further rows of one partition. A whole batch for each of many tables would fill the heap. */
+    /** Returns the memory for further waiting rows of one partition. Without a limit, a whole batch for each of many tables would fill the heap. */
     public long bytesPerPartitionMax() {
         synchronized (room) {
             return room.partOf(bytesMax);
         }
     }
 
-    /** Returns the partitions that have no memory for more rows. One stays so until it is down to half of its part. */
+    /** Returns the partitions that have no memory for more waiting rows. A partition stays full until it is down to half of its share. */
     @SuppressWarnings("MixedMutabilityReturnType")
     public Set<TopicPartition> full() {
         if (own.isEmpty()) {
@@ -166,7 +166,7 @@ public final class WaitingRows implements AutoCloseable {
         synchronized (room) {
             long startMs = clockMs.getAsLong();
             attemptMs = startMs;
-            // A task that was replaced may have put its own rows in their place.
+            // A zombie task may have registered its own rows for these partitions.
             room.partitions.putAll(own);
             int before = room.rows().size();
             new Attempt(room, foreignKeys, writer).run();
@@ -186,7 +186,7 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** An overdue row that waits for other overdue rows comes later: their partitions may hold its parent behind them. */
+    /** Sets refused and overdue rows aside. Rows that wait for a table with other overdue rows go last, since their parents may be stuck behind those. */
     private void finish(List<WaitingRow> rows, WaitingWriter writer, long nowMs) {
         Set<WaitingRow> overdue =
                 rows.stream().filter(row -> isOverdue(row, nowMs)).collect(Collectors.toSet());
@@ -228,7 +228,7 @@ public final class WaitingRows implements AutoCloseable {
                         nowMs);
     }
 
-    /** Has the rows made again before their next attempt. */
+    /** Notes that the waiting records must be converted to rows again before their next attempt. */
     public void onTablesChanged() {
         areStale = true;
     }

@@ -9,7 +9,7 @@ public interface WaitingWriter {
 
     enum Outcome {
         WRITTEN,
-        /** By a foreign key. */
+        /** A foreign key has refused a row. */
         BLOCKED,
         REFUSED
     }

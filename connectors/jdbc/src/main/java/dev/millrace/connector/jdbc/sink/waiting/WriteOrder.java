@@ -38,7 +38,7 @@ final class WriteOrder {
         final List<String> nulls = new ArrayList<>(0);
         boolean isFirstChange = true;
 
-        /** Whether it is in the order, or left out for good. */
+        /** Whether the row has its place in the order, or is left out for good. */
         boolean settled;
 
         Node(WaitingRow waiting, int position) {
@@ -47,7 +47,7 @@ final class WriteOrder {
         }
     }
 
-    /** The child comes after the parent: for a foreign key, or without one as the later change of the same row. */
+    /** Orders the child after the parent. {@code key} is their foreign key; null if the child is a later change of the same row. */
     private record Edge(Node child, Node parent, @Nullable ForeignKey key) {}
 
     private final List<Node> nodes = new ArrayList<>();
@@ -107,7 +107,7 @@ final class WriteOrder {
         edge.parent().serves.add(edge);
     }
 
-    /** Returns the first row that adds each parent of a key. */
+    /** Maps the values that a foreign key refers to, each to the first waiting row that has them. */
     private Map<Key, Node> parents(ForeignKey key) {
         return parents.computeIfAbsent(key, absent -> {
             Map<Key, Node> found = new HashMap<>();
@@ -169,7 +169,7 @@ final class WriteOrder {
         }
     }
 
-    /** Each row that is neither settled nor ready needs another such row, so its needs lead into a cycle. */
+    /** Returns a cycle that holds a row back. Each row that is neither settled nor ready needs another such row, so following the needs must find one. */
     private static List<Edge> cycleFrom(Node start) {
         List<Edge> path = new ArrayList<>();
         Map<Node, Integer> visited = new HashMap<>();

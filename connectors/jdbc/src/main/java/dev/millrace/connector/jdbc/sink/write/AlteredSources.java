@@ -21,9 +21,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a step whole in which a mirrored table changes. The mirror sends all rows again after a new key or type, so the rows before a topic's last
- * change are left out. A table with a key takes a wider type, or a new name of that key, in place. Any other change fills one of the {@link StagingTables}.
- * Task's thread only.
+ * Keeps a step in one transaction when the source of a mirrored table changes its columns or key. The mirror then sends all rows again, so the rows before a
+ * topic's last change are skipped. A table with a key is altered in place for a wider type or a renamed key. Any other change fills one of the {@link
+ * StagingTables}. Task's thread only.
  */
 final class AlteredSources {
     private static final class Change {
@@ -33,17 +33,17 @@ final class AlteredSources {
         /** The table that a staging table replaces; null if it is altered in place. */
         final Catalog.@Nullable Table replaced;
 
-        /** Why the table's former rows may have values that the new ones lack. */
+        /** The reason to keep a copy of the table's former rows, which may have values that the new ones lack; null if there is none. */
         @Nullable
         String causeToArchive;
 
-        /** By partition, the offset of the topic's change before this one. A table may get an earlier type back. */
+        /** By partition, the offset of the topic's previous change. Records before it can't show this change, even if they have the same schema. */
         final Map<Integer, Long> earlierStarts = new HashMap<>();
 
-        /** By partition, the offset of the change, once it is met. */
+        /** By partition, the offset of the first record that shows this change. */
         final Map<Integer, Long> starts = new HashMap<>();
 
-        /** The partitions in which the change must be met. Otherwise, the rows that were left out may be the latest ones. */
+        /** The partitions with skipped rows. Each must also show the change, or those rows may have been the latest versions. */
         final Set<Integer> awaited = new HashSet<>();
 
         final OffsetSet deletes = new OffsetSet();
@@ -105,7 +105,7 @@ final class AlteredSources {
         followed = 0;
     }
 
-    /** Prepares the step's next attempt. Returns false if it has to be written in parts. */
+    /** Follows a source's change by altering or staging its table, for the step's next attempt. Returns false if the step must be written in parts. */
     boolean follow(AlterationException alteration, SinkRecord record) {
         String topic = record.originalTopic();
         if (alteration.kind() == AlterationException.Kind.RENAMES_TABLE) {
@@ -123,7 +123,7 @@ final class AlteredSources {
         return replace(record, keepsValues || database.isNew(topic) ? null : cause);
     }
 
-    /** Renames a table at once. If another record then asks for another name, the later one of the two begins a staging table. */
+    /** Renames a table at once. If a second record asks for yet another name, the later of the two records begins a staging table. */
     private boolean rename(AlterationException alteration, SinkRecord record) {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
         if (first.equals(record)) {
@@ -137,9 +137,9 @@ final class AlteredSources {
     }
 
     /**
-     * Begins a staging table for the rows from a record on, and returns false if its table can't have one.
+     * Begins a staging table for the rows from {@code first} on. Returns false if the table can't be replaced that way.
      *
-     * @param causeToArchive null if the new rows have all values of the former ones, or no reader has seen those
+     * @param causeToArchive null if the new rows have all values of the former ones, or no reader has seen the former ones
      */
     private boolean replace(SinkRecord first, @Nullable String causeToArchive) {
         Change earlier = changes.get(first.originalTopic());
@@ -147,7 +147,7 @@ final class AlteredSources {
         if (earlier == null || replaced == null) {
             replaced = replaceable(first);
         } else if (earlier.first.equals(first)) {
-            return false; // The staging table was made for it.
+            return false; // The staging table was made for this very record.
         } else {
             stagingTables.settle(replaced.name()::equals);
         }
@@ -188,7 +188,7 @@ final class AlteredSources {
                 : null;
     }
 
-    /** Returns whether a record belongs to the table's former rows. A table that stays needs their deletes. */
+    /** Returns whether to skip a record, since it comes before its topic's change. A table that is altered in place still gets the deletes. */
     boolean absorbs(SinkRecord record) {
         Change change = changes.isEmpty() ? null : changes.get(record.originalTopic());
         if (change == null) {
@@ -211,7 +211,7 @@ final class AlteredSources {
                 || (showsChange && change.newKey != null);
     }
 
-    /** Takes a record that has made no row, although it is the step's last one for its key. */
+    /** Notes a record that has made no row, although it is the step's last one for its key. See {@link #areComplete}. */
     void onUnwritten(SinkRecord record) {
         Change change = changes.get(record.originalTopic());
         if (change != null && (change.newKey != null || !KeylessRows.isDelete(record))) {
@@ -219,7 +219,7 @@ final class AlteredSources {
         }
     }
 
-    /** Returns whether the tables have all rows. Compaction may have taken a partition's sign of a new key, and rows of others don't come again. */
+    /** Returns whether the changed tables have got all rows again. Not so if compaction removed a change's first records, or other writers added rows. */
     boolean areComplete() {
         return changes.values().stream()
                 .allMatch(change -> change.starts.keySet().containsAll(change.awaited)

@@ -19,7 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the records that can't be written to the worker, or fails the task where the worker takes none. */
+/** Reports the records that can't be written to the worker, which makes dead letters of them. Fails the task if the worker tolerates no errors. */
 public final class BadRecords {
 
     private static final Text OR_TOLERATE = Text.format(", or set {tolerance} to set such records aside");
@@ -29,10 +29,10 @@ public final class BadRecords {
     private final JdbcSinkConfig config;
     private final @Nullable ErrantRecordReporter reporter;
 
-    /** Those of unfinished batches. Workers deliver the same objects again. */
+    /** The reported records of an unfinished batch. They are compared by identity, since workers redeliver the same objects. */
     private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** Those of an unfinished step, whose records are converted again for each attempt. */
+    /** The reported records of an unfinished step. They are kept by offset, since each attempt converts them to new objects. */
     private OffsetSet leftOut = new OffsetSet();
 
     public BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
@@ -46,7 +46,7 @@ public final class BadRecords {
     }
 
     /**
-     * Sets a record aside, unless it would fail the task and its source can still replace it.
+     * Reports a bad record. If that would fail the task, and a later record can still replace this one, the task retries instead.
      *
      * @throws RetriableException while a mirror's row waits for its correction
      */
@@ -71,7 +71,7 @@ public final class BadRecords {
         return await(Code.BAD_ROW.of("{}; correct the row in its source, or the table{}", refusal, OR_TOLERATE), cause);
     }
 
-    /** Returns the exception by which the task shows a problem, and tries again until it is gone. */
+    /** Returns the exception that makes the task show a problem and retry after a pause. */
     RetriableException await(Problem problem, @Nullable Exception cause) {
         context.timeout(config.retryBackoffMs());
         return new RetriableException(problem.toString(), problem.toException(cause));
@@ -94,7 +94,7 @@ public final class BadRecords {
         leftOut = new OffsetSet();
     }
 
-    /** Reports a record and waits for the result, so that the offset does not pass it before. */
+    /** Reports a record, and waits for the report, so that the stored offset can't pass a record whose dead letter is lost. */
     void setAside(SinkRecord record, Object reason, Exception cause) {
         if (!isLeftOut(record)) {
             new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);

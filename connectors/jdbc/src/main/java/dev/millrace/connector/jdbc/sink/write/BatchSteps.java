@@ -23,12 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one batch that has come without a step: as one step if the database takes it, and else as a series of smaller ones.
+ * Writes one batch that the worker delivers outside any step: as one step if the database takes it, and else as a series of smaller ones.
  *
  * <ul>
  *   <li>A batch with whole transactions of a source is first left to {@link StepAttempts}, which finds bad rows without any commit.
  *   <li>A step with a refused row is halved until that row is alone, and then it is a bad record.
- *   <li>The rows of a step that a foreign key refuses join the {@link WaitingRows}.
+ *   <li>If a foreign key refuses a step, its rows join the {@link WaitingRows}.
  *   <li>A step ends before a record that needs its table altered.
  * </ul>
  *
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BatchSteps {
 
-    /** The first rows of a batch wait, and the others may have no room. */
+    /** The first rows of a batch have begun to wait, and the memory for waiting rows may not hold the rest. */
     private static final class CrowdedException extends RuntimeException {
         private CrowdedException() {
             super("many rows wait", null, false, false);
@@ -93,7 +93,7 @@ final class BatchSteps {
         parts.badRecords().endBatch();
     }
 
-    /** Writes the records that precede each partition's first alteration, and then makes one of those alterations. */
+    /** Writes each partition's records up to the first one that needs its table altered. Then makes one of those alterations. */
     private void attempt(List<SinkRecord> records) {
         boolean isWhole = records.stream().anyMatch(parts.rows()::isOfTransaction);
         List<Item> items = new ArrayList<>(records.size());
@@ -166,7 +166,7 @@ final class BatchSteps {
         }
     }
 
-    /** Commits a step with the rows that need not wait, which moves the offsets past all items. */
+    /** Commits a step that writes the rows that need not wait, and moves the offsets past all items. Returns null unless a row is refused. */
     private @Nullable Refusal commit(List<Item> items, boolean allWait) {
         List<Item> now = new ArrayList<>(items.size());
         List<Item> later = new ArrayList<>();
@@ -181,7 +181,7 @@ final class BatchSteps {
         return refusal;
     }
 
-    /** A row must not overtake a waiting change of the same row. */
+    /** Returns whether a row must wait. It must not overtake an earlier change of the same row that is waiting. */
     private boolean mustWait(Item item, boolean allWait) {
         SinkRow row = item.row();
         return row != null

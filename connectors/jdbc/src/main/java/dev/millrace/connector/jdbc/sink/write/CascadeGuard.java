@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Keeps the deletes of a mirror from taking rows along that its source still has. Task's thread only. */
+/** Keeps a mirror's deletes from cascading to child rows that its source still has. Task's thread only. */
 final class CascadeGuard {
 
     private final Database database;
@@ -29,14 +29,13 @@ final class CascadeGuard {
                 && config.rowRules().action() == SinkRow.Action.UPSERT;
     }
 
-    /** Returns whether a delete would change other rows. */
     boolean reachesOtherRows(SinkRow delete) {
         TableName table = delete.target().table();
         return CascadingKeys.to(table, database, net.keysOf(table)).reachRowsFrom(delete);
     }
 
     /**
-     * Without a key to upsert by, an update is a delete and an insert. Its cascade would take children that the source keeps.
+     * Makes the task retry if a delete would cascade. Without a key to upsert by, an update arrives as a delete and an insert, so the children must stay.
      *
      * @param isWritten whether a table gets rows together with this delete
      */
@@ -65,7 +64,7 @@ final class CascadeGuard {
                 && net.hasCascade(row.target().table());
     }
 
-    /** Checks rows that may be only a part of a transaction. A later part may insert a deleted row again, or give its children another parent. */
+    /** Checks for cascading deletes among rows that may be only a part of a transaction. A later part may insert the row again, or move its children. */
     void checkPart(List<Item> items) {
         List<SinkRow> rows = Item.rows(items);
         Set<TableName> written = rows.stream()

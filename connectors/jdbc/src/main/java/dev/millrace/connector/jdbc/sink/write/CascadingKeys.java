@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The foreign keys that would pass the delete of a table's row on to other rows. */
+/** The foreign keys by which a delete in one table would delete or change other rows, as with ON DELETE CASCADE. */
 public record CascadingKeys(Database database, List<ForeignKey> keys) {
 
     public static CascadingKeys to(TableName table, Database database) {
@@ -28,7 +28,7 @@ public record CascadingKeys(Database database, List<ForeignKey> keys) {
                         .toList());
     }
 
-    /** Appends the columns that the keys refer to. */
+    /** Returns the target with the further columns that these foreign keys refer to. */
     public Target widen(Target target) {
         Stream<TableColumn> referred = target.definition().columns().values().stream()
                 .filter(column ->
@@ -39,7 +39,7 @@ public record CascadingKeys(Database database, List<ForeignKey> keys) {
                 target.keys());
     }
 
-    /** Returns a table that refers to a row of the widened target. */
+    /** Returns a table that has a child of this row, if any. The row must have the columns of {@link #widen}. */
     public Optional<TableName> childOf(SinkRow row) {
         return keys.stream()
                 .filter(key -> refersTo(key, row))

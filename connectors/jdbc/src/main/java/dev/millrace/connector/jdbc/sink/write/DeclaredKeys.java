@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the rows of a query whose key only the sink knows. The query sends an update as a delete and an insert, and can't keep that
- * key unique. One thread at a time.
+ * Prepares the rows of a query without a key for a table whose key the user has declared. The query sends an update as a delete and an insert, and does not know
+ * that the key must be unique. One thread at a time.
  */
 final class DeclaredKeys {
 
@@ -31,7 +31,7 @@ final class DeclaredKeys {
         this.terms = terms;
     }
 
-    /** Drops the changes before each key's last upsert. A delete would cascade, and lose the columns that only the table has. */
+    /** Drops the changes before each key's last upsert. A delete among them would cascade, and lose the columns that the query does not fill. */
     List<SinkRow> mergeUpdates(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         Map<TableName, Map<@Nullable Key, List<SinkRow>>> changes = new HashMap<>();
         for (SinkRow row : rows) {

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds the data of others that would be lost with a table's rows. */
+/** Finds data that the sink has not written, and that would be lost with a table's rows: child rows, or values in further columns. */
 public record ForeignValues(Database database, TableName table) {
 
-    /** A literal, maybe with its type. Any other default, such as a time or a serial number, counts as the database's own value. */
+    /** Matches a default that is a literal, such as {@code 0} or {@code 'a'::text}. A column with any other default, such as a time, has no user's data. */
     private static final Pattern CONSTANT =
             Pattern.compile("(?i)(-?[\\d.]+|true|false|null|[\\w &]*('[^']*')+)(::[\\w .,\"()\\[\\]]+)?");
 
-    /** Describes the first such data. Takes the columns that the sink does not fill. */
+    /** Describes the first such data for a message, if there is any. {@code columns} are those that the sink does not fill. */
     public Optional<String> find(List<TableColumn> columns) {
         for (ForeignKey key : new ForeignKeys(database).of(table)) {
             if (key.parent().equals(table)

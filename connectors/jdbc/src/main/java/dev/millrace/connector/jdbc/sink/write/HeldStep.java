@@ -18,7 +18,7 @@ final class HeldStep implements SinkStep {
     private int restarts;
     private boolean isSplit;
 
-    /** Takes the records of the next attempt. */
+    /** Notes the last offset of each key before an attempt. The first attempt skips no superseded records, and needs none. */
     void hold(List<SinkRecord> records) {
         lastOffsets.clear();
         if (restarts > 0) {

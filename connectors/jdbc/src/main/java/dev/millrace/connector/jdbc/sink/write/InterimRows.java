@@ -23,11 +23,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the temporary versions of a row that break a cycle of keys, as when two rows swap a unique value. The row itself follows in the same
- * transaction. The database may refuse any of them.
+ * Makes temporary versions of a row that get past a constraint, as when two rows swap a unique value. The final row follows in the same transaction. The database
+ * may refuse any temporary version.
  */
 final class InterimRows {
-    /** A change, and those to try in its place. */
+    /** A temporary change, and the alternatives to try if the database refuses it. */
     record Choice(SinkRow row, List<Choice> ifRefused) {
         Choice(SinkRow row) {
             this(row, List.of());
@@ -60,7 +60,7 @@ final class InterimRows {
     }
 
     /**
-     * Returns the changes that free the unique values of a stored row. It is deleted if that loses nothing.
+     * Returns the changes that free a stored row's unique values for other rows. That is a delete if the coming upsert restores all of the row.
      *
      * @param inAnyColumn whether to change the columns without an index too
      */
@@ -120,7 +120,7 @@ final class InterimRows {
                         key.child().equals(target.table()) && key.childColumns().contains(column.name()));
     }
 
-    /** Returns whether the row itself will replace a column's value, and no other row would follow its change. */
+    /** Returns whether a column may get a temporary value: the final row overwrites or deletes that value, and no foreign key refers to the column. */
     private boolean mayChange(SinkRow row, TableColumn column) {
         int index = row.target().indexOf(column.name());
         TableName table = row.target().table();
@@ -141,7 +141,7 @@ final class InterimRows {
         long number = ++unusedValues;
         if (type.kind() == ColumnType.Kind.WHOLE_NUMBER) {
             long max = Long.MAX_VALUE >> Math.max(0, Long.SIZE - type.size());
-            // A positive number moves an auto-increment. If it is needed, it leaves half of the range.
+            // A high number would advance an auto-increment, so such a column gets a negative one first.
             return column.hasDefault() || column.primaryKey() ? number - max / 2 : max - number;
         }
         // MySQL's TIMESTAMP begins in 1970.

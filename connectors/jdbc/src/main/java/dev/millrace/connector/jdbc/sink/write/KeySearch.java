@@ -50,7 +50,7 @@ final class KeySearch {
         return search;
     }
 
-    /** Compares the key exactly, for rows whose keys have the nulls of the first. */
+    /** Returns a search that compares the key exactly. It serves rows whose keys have nulls in the same columns as {@code first}. */
     static KeySearch byKey(ValueStatements statements, SinkRow first) {
         var search = new KeySearch(statements, first.target());
         for (String column : first.target().identity()) {
@@ -76,7 +76,7 @@ final class KeySearch {
         return (row.equalRows() == 0 || statements.meetsRow(surplus, values)) && statements.meetsRow(delete, values);
     }
 
-    /** Sends a group of {@link #byNulls} whose action depends on the spelling of the stored key. */
+    /** Sends rows with the action {@code RESPELL} or {@code DELETE_AS_SPELLED}. Their keys must have the same nulls; see {@link #byNulls}. */
     static void sendBySpelling(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         KeySearch search = first.isSearched() ? byKey(statements, first) : byUniqueKey(statements, first.target());
@@ -98,7 +98,7 @@ final class KeySearch {
         }
     }
 
-    /** Returns a row's unique key with its texts as the table has them, if it has that key. */
+    /** Returns a row's key as the table spells it, such as 'a' for 'A' where case is ignored. Returns the row's own key if the table lacks it. */
     static Key storedKey(ValueStatements statements, SinkRow row) throws SQLException {
         Target target = row.target();
         Object[] key = Objects.requireNonNull(row.key()).values().toArray();
@@ -136,7 +136,7 @@ final class KeySearch {
         return parameters.stream().map(column -> row.values()[column]).toList();
     }
 
-    /** Returns the last row of each key, in groups that one search serves. */
+    /** Returns the last row of each key, grouped by the nulls in their keys, since each group needs its own WHERE clause. */
     static Collection<List<SinkRow>> groups(List<SinkRow> rows) {
         Map<@Nullable Key, SinkRow> last = new LinkedHashMap<>();
         rows.forEach(row -> last.put(row.key(), row));
@@ -173,7 +173,7 @@ final class KeySearch {
         }
     }
 
-    /** Updates a column that is GENERATED ALWAYS AS IDENTITY where it differs. Narrows the condition, so call it last. */
+    /** Updates a GENERATED ALWAYS AS IDENTITY column in the rows where it differs. This changes the search's condition, so call it last. */
     void renumber(TableColumn column, List<SinkRow> rows) throws SQLException {
         String name = dialect.quote(column.name());
         int index = target.indexOf(column.name());

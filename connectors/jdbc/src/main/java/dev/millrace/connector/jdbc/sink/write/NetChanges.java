@@ -31,14 +31,14 @@ final class NetChanges {
     private final Set<TableName> mirrored = new HashSet<>();
     private boolean hasDeferrableKeys;
 
-    /** Most rows have the table of the one before, which spares the hash of its name. */
+    /** The last table added. Most rows have the same table as the row before, so this spares a lookup in the set. */
     private @Nullable TableName lastAdded;
 
     NetChanges(ForeignKeys foreignKeys) {
         this.foreignKeys = foreignKeys;
     }
 
-    /** Reads the table's foreign keys here, so that {@link #of} needs no database. */
+    /** Marks a table whose changes are reduced. It reads the table's foreign keys now, so that {@link #of} needs no database. */
     void addMirrored(TableName table) {
         if (!table.equals(lastAdded) && !mirrored.contains(table)) {
             hasDeferrableKeys |= foreignKeys.of(table).stream().anyMatch(ForeignKey::deferrable);
@@ -57,7 +57,7 @@ final class NetChanges {
         return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table));
     }
 
-    /** Returns whether a delete that may cascade comes before a write, which could be its row's new version or move its children. */
+    /** Returns whether a cascading delete comes before a write. The cascade would remove children that the write is meant to keep or to move. */
     boolean cascadesBeforeWrite(List<SinkRow> rows) {
         return rows.stream()
                 .dropWhile(row -> !isDelete(row) || !hasCascade(row.target().table()))
@@ -72,7 +72,6 @@ final class NetChanges {
         return mirrored.contains(table);
     }
 
-    /** See {@link ForeignKeys#rankOf}. */
     int rankOf(TableName table) {
         return foreignKeys.rankOf(table);
     }
@@ -119,13 +118,13 @@ final class NetChanges {
         return net;
     }
 
-    /** Returns the same reduction for rows of one table without deletes. Any thread may apply it. */
+    /** Returns a function that does the work of {@link #of} for rows of one table without deletes. Any thread may apply it. */
     UnaryOperator<List<SinkRow>> ofWrites(TableName table) {
         boolean isMirrored = mirrored.contains(table);
         return rows -> isMirrored && replaceEachOther(rows) ? SinkRow.lastOfEachKey(rows) : rows;
     }
 
-    /** Puts off the deletes of a parent, which could cascade to children that stay. Only an insert of the same key needs its delete first. */
+    /** Adds the changes of a parent table. Its deletes go last, as they could cascade to children that stay, unless an insert of the same key follows. */
     private static void addOfParent(List<SinkRow> changes, List<SinkRow> net, List<SinkRow> lateDeletes) {
         List<String> identity = changes.get(0).target().identity();
         Map<@Nullable Key, SinkRow.Action> nextWrites = new HashMap<>();
@@ -170,7 +169,7 @@ final class NetChanges {
         return sent;
     }
 
-    /** Returns whether there are rows, and each decides all that an earlier one of its key has written. */
+    /** Returns whether only the last row of each key counts: all are upserts of the same columns, or deletes by the same key. False without rows. */
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
     private static boolean replaceEachOther(List<SinkRow> rows) {
         Target upserted = null;

@@ -31,15 +31,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a step in rounds, so that constraints hold on the way if they hold before and after it. The first round only prepares the tables.
- * The others leave out superseded rows, and go through the ranks: deletes of rows without children, then upserts with parents first, and
- * then the deletes of parents. A row that a key refuses gets its {@link InterimRows} and is tried again. Each round is a pass of the worker,
- * until the remaining rows fit into the memory. Task's thread only.
+ * Writes a step in an order that the target's constraints allow, after a first attempt has failed. It goes over the step's rows in rounds. The first round only
+ * prepares the tables. The others skip superseded rows, and write by rank: deletes in tables without children, then upserts with parents first, then the deletes
+ * of parents. A row that a key refuses is tried again after its {@link InterimRows}. For each round, the worker delivers the remaining records again, until they
+ * fit into the memory. Task's thread only.
  */
 final class OrderedStep {
     private static final int NO_RANK = Integer.MAX_VALUE;
 
-    /** A row may be refused twice before interim rows have made room for it. */
+    /** The most rounds without progress. A row may be refused twice before interim rows have made room for it. */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
     private static final int RESPELLINGS_MAX = 50_000;
@@ -47,9 +47,9 @@ final class OrderedStep {
     private enum Phase {
         /** The first round finds or creates the tables, outside the transaction. */
         PREPARING,
-        /** The second one drops the superseded rows, moves the offsets, and writes the lowest rank. */
+        /** The second round drops the superseded rows, moves the offsets, and writes the lowest rank. */
         NETTING,
-        /** Each further one writes the next rank, or tries the refused rows again. */
+        /** Each further round writes the next rank, or tries the refused rows again. */
         WRITING
     }
 
@@ -83,7 +83,7 @@ final class OrderedStep {
     private final Set<TableName> withDuplicates = new HashSet<>();
     private final Set<TableName> withLateDeletes = new HashSet<>();
 
-    /** The new key 'A' for each stored 'a' that has refused it. They are one row only if the step deletes 'a'. */
+    /** Maps a stored key 'a' to the update to 'A', where the table ignores case and has refused the new row 'A'. It applies only if the step deletes 'a'. */
     private final Map<StoredKey, SinkRow> respellings = new HashMap<>();
 
     private Remainder before = new Remainder();
@@ -93,7 +93,7 @@ final class OrderedStep {
     private int futileRounds;
     private int buffersOfPass;
 
-    /** Whether some changes are right only if no row is set aside, and whether one was. The next attempt leaves that row out. */
+    /** Whether this attempt has made changes that rely on every row being written. If it also sets a row aside, the step starts over without that row. */
     private boolean needsAllRows;
 
     private boolean hasSetAside;
@@ -129,7 +129,7 @@ final class OrderedStep {
         }
     }
 
-    /** Only a step that ends at a position has all the rows that a source sends again after a change of its table. */
+    /** Alters a table and throws, or splits the step. Only a step that ends at a position has all the rows that a source resends after such a change. */
     private void follow(AlterationException alteration) {
         boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(alteration);
         parts.rows().forget();
@@ -152,7 +152,7 @@ final class OrderedStep {
         return replacesByKey && (!withPartialRows.contains(row.target().table()) || isLateDelete(row));
     }
 
-    /** A delete by values stays: a later row with its id may be another row of the table. */
+    /** Returns whether to skip a bad or superseded record. A delete by values is never superseded: a later record with its id may be another row. */
     private boolean isLeftOut(SinkRecord record) {
         return parts.badRecords().isLeftOut(record)
                 || (replacesByKey
@@ -160,7 +160,7 @@ final class OrderedStep {
                         && record.headers().lastWithName(Mirror.ROW) == null);
     }
 
-    /** Takes a buffer, and returns whether the step is ready for its commit. */
+    /** Writes the items of one write buffer, and returns whether the step is ready for its commit. */
     boolean write(List<Item> items) {
         boolean fitsMemory = step.isLastBatch() && buffersOfPass == 0;
         buffersOfPass = step.isLastBatch() ? 0 : buffersOfPass + 1;
@@ -181,7 +181,7 @@ final class OrderedStep {
         return true;
     }
 
-    /** Returns false if no row is left. */
+    /** Begins the next round, at the next rank if the present one is done or stuck. Returns false if no row is left. */
     private boolean nextRound() {
         futileRounds = left.refused > 0 && left.rows >= before.rows ? futileRounds + 1 : 0;
         if (left.nextRank != NO_RANK && (left.refused == 0 || futileRounds >= FUTILE_ROUNDS_MAX)) {
@@ -231,7 +231,7 @@ final class OrderedStep {
         return remaining;
     }
 
-    /** Takes the keys and unique values that refused rows may need from parents whose deletes are not due yet. */
+    /** Frees the keys and unique values of parent rows that will be deleted in a later round, since refused rows may need them now. */
     private void makeRoom(List<SinkRow> deletes) {
         List<Choice> choices = new ArrayList<>();
         for (SinkRow row : deletes) {
@@ -256,7 +256,7 @@ final class OrderedStep {
         }
     }
 
-    /** The children of a deleted row may belong to a refused one, which is to take its unique value. A cascade would lose them. */
+    /** Returns whether a cascading delete must wait. A refused upsert may be about to take over the deleted row's unique value, and its children with it. */
     private boolean cascadesTooEarly(SinkRow row) {
         return before.hasRefusedUpserts
                 && isKeyedDelete(row)
@@ -269,7 +269,7 @@ final class OrderedStep {
         }
     }
 
-    /** Returns the rows that count, by rank and table. Records with different keys may be of one row, whose last upsert decides. */
+    /** Returns the rows to write, sorted by rank and table. Records with different record keys may address one row; its last upsert wins. */
     private List<Change> changesOf(List<Item> items) {
         Deque<Change> changes = new ArrayDeque<>();
         Set<List<@Nullable Object>> upserted = new HashSet<>();
@@ -336,7 +336,7 @@ final class OrderedStep {
                 ? null
                 : attempt(bySpelling(changes.stream().map(Change::row).toList()));
         if (refusal == null) {
-            // These are written again, since a later delete with another record key may be of the same row.
+            // Keep these upserts for a later round: a delete with another record key may yet remove their row.
             changes.stream()
                     .filter(change -> change.row.action() == SinkRow.Action.UPSERT
                             && before.parentsWithDeletes.contains(
@@ -359,7 +359,7 @@ final class OrderedStep {
         }
     }
 
-    /** Without savepoints, a refusal ends the transaction. Trials then find the refused rows for the next attempt. */
+    /** Writes rows under a savepoint. Without savepoints, a refusal ends the transaction, and trial transactions then find the other refused rows. */
     private @Nullable Refusal attempt(List<SinkRow> rows) {
         LongTransaction transaction = writer.transaction();
         Transactions.Scope scope =
@@ -369,7 +369,7 @@ final class OrderedStep {
         return refusal;
     }
 
-    /** Returns whether other rows may remove the cause of a refusal, and makes room for those. */
+    /** Returns whether a refused row may succeed in a later round, after other rows are written. If so, it writes the row's {@link InterimRows}. */
     private boolean mayPassLater(SinkRow row, Refusal refusal) {
         if (!refusal.byForeignKey()
                 && refusal.kind() != FailureKind.DUPLICATE_KEY
@@ -377,7 +377,7 @@ final class OrderedStep {
             return false;
         }
         if (!owner.isAtPosition() && (refusal.byForeignKey() || !replacesByKey || futileRounds >= FUTILE_ROUNDS_MAX)) {
-            // Later batches may bring the parent, and smaller steps keep the order that the source's keys have allowed.
+            // Split the step: later batches may bring the parent, and small steps keep the source's order.
             if (!refusal.byForeignKey()) {
                 parts.rows().suspendConstraints(row, refusal);
             }
@@ -425,7 +425,7 @@ final class OrderedStep {
         return differs;
     }
 
-    /** Returns whether the whole step waits for a missing parent without a limit, since no other topic or sink may bring it. */
+    /** Returns whether a missing parent makes the whole step retry without limit. That is so if no other topic or sink could bring the parent. */
     boolean awaitsParents() {
         boolean writesAllTables = tables.stream()
                 .flatMap(table -> parts.net().keysOf(table).stream())
@@ -434,7 +434,7 @@ final class OrderedStep {
         return parts.badRecords().failTheTask() && !step.hasPlainInput() && writesAllTables;
     }
 
-    /** The last try changes all columns, since the catalog does not tell those of an expression such as {@code lower(mail)}. */
+    /** Returns whether this is a rank's last try. It frees all columns, since the catalog does not name those of an index such as {@code lower(mail)}. */
     private boolean isLastTry() {
         return futileRounds == FUTILE_ROUNDS_MAX - 1;
     }

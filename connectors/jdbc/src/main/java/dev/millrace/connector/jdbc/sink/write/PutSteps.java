@@ -18,18 +18,18 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes steps of the batches that come without one: all batches on Kafka's worker, and on Millrace's those of topics without positions.
+ * Makes steps of the batches that the worker delivers outside any step: all batches on Kafka's worker, and on Millrace's those of topics without positions.
  *
  * <p>Under load, several batches are one step, and the next step is gathered while the database commits. If such a step fails, its batches and
- * the later ones are kept. {@link #finish} then writes each of them as {@link BatchSteps}, as without load. Nothing else may write rows or reload
+ * the later ones are kept. {@link #finish} then writes each of them by itself, through {@link BatchSteps}. Nothing else may write rows or reload
  * offsets before that. Task's thread only.
  */
 public final class PutSteps {
 
-    /** Two batches of this size in a row are load. */
+    /** Two batches of at least this size in a row count as load, and begin a step of several batches. */
     public static final int LOAD_RECORDS = 250;
 
-    /** Lets tasks that share a core fill their steps too. */
+    /** The longest time to gather one step. It is long enough for tasks that share a core to fill their steps too. */
     private static final long GATHER_MS_MAX = 500;
 
     private final SinkParts parts;
@@ -50,9 +50,9 @@ public final class PutSteps {
         this.attempts = attempts;
     }
 
-    /** Takes a batch under load. After false, the caller calls {@link #finish} and {@link #write}. */
+    /** Adds a batch to the gathered step if the task is under load. Otherwise returns false, and the caller calls {@link #finish} and {@link #write}. */
     public boolean gather(List<SinkRecord> batch) {
-        // A small batch between large ones is the rest of a fetch.
+        // A small batch between large ones is only the rest of a fetch, and does not end the load.
         int size = batches.isEmpty() ? Math.min(lastSize, batch.size()) : Math.max(lastSize, batch.size());
         lastSize = batch.size();
         WriteBuffer rows = hasFailed || batch.isEmpty() || size < LOAD_RECORDS ? null : bufferOf(batch);
@@ -72,7 +72,7 @@ public final class PutSteps {
         return true;
     }
 
-    /** Returns null if a record needs the care of {@link BatchSteps}, which then meets the same failure. */
+    /** Converts a batch to rows. Returns null if a record needs special care or fails; {@link BatchSteps} then meets and handles the same case. */
     private @Nullable WriteBuffer bufferOf(List<SinkRecord> batch) {
         try {
             WriteBuffer rows =
@@ -91,7 +91,6 @@ public final class PutSteps {
         }
     }
 
-    /** Tries to commit all batches. */
     private void commit() {
         if (!batches.isEmpty() && !hasFailed) {
             attempt(() -> {
@@ -101,7 +100,7 @@ public final class PutSteps {
         }
     }
 
-    /** Leaves a failure to {@link #finish}. */
+    /** Runs work on the writer. After a failure it rolls back, and leaves the batches for {@link #finish} to write again. */
     private void attempt(Runnable work) {
         try {
             work.run();
@@ -113,7 +112,7 @@ public final class PutSteps {
     }
 
     /**
-     * Returns when no batch is left. After an exception, the batches that are not written stay.
+     * Writes all gathered batches. After an exception, the unwritten ones stay for the next call.
      *
      * @throws JdbiException when the database has failed
      */
@@ -145,7 +144,7 @@ public final class PutSteps {
         waiting.noteActivity();
     }
 
-    /** Commits if it can, and returns the offsets that the worker may commit: none beyond a record that is left. */
+    /** Tries to commit the gathered batches, and returns the offsets that the worker may commit: none beyond an unwritten record. */
     public Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
         commit();
         Map<TopicPartition, OffsetAndMetadata> written = new HashMap<>(delivered);
@@ -160,7 +159,7 @@ public final class PutSteps {
         return written;
     }
 
-    /** Commits if it can, and forgets the records that are left of these partitions. */
+    /** Tries to commit the gathered batches, and drops the unwritten records of these partitions. */
     public void release(Collection<TopicPartition> released) {
         commit();
         batches.replaceAll(batch -> batch.stream()

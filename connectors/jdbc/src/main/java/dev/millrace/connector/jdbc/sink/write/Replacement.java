@@ -30,8 +30,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces {@link RowsToReplace} in the step that completes their topics. They are deleted in its transaction, before the new rows are written. A table
- * that needs other columns or another key is filled as one of the {@link StagingTables} instead. Task's thread only.
+ * Deletes {@link RowsToReplace} in the step that brings their topics' new rows, in the same transaction and before the new rows are written. A table that needs
+ * other columns or another key is filled as one of the {@link StagingTables} instead. Task's thread only.
  */
 public final class Replacement {
     private final Database database;
@@ -47,18 +47,18 @@ public final class Replacement {
     /** The topics that the present step has had rows of. */
     private final Set<String> seen = new HashSet<>();
 
-    /** The topics whose rows to replace go in this step, and those of which its present attempt has yet to delete them. */
+    /** The topics whose old rows this step deletes, and those among them whose rows the present attempt has yet to delete. */
     private final Set<String> due = new HashSet<>();
 
     private final Set<String> undeleted = new HashSet<>();
 
-    /** The results of {@link RowsToReplace#countIfAll} by topic and table. They are from before this step has widened any column. */
+    /** Caches {@link RowsToReplace#countIfAll} by topic and table, so the counts are from before this step has widened any column. */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 
     /** The first row of each staging table. */
     private final List<SinkRecord> firstRows = new ArrayList<>();
 
-    /** @param store null if the sink has no place for them */
+    /** @param store null if the sink has no table of offsets that can list rows to replace */
     Replacement(Database database, @Nullable RowsToReplace store, Tables tables, RowMaker rows, int batchSize) {
         this.database = database;
         this.store = store;
@@ -69,7 +69,7 @@ public final class Replacement {
         this.transactions = new Transactions(database, batchSize);
     }
 
-    /** Completes or discards the work of the last step, as the database has it. Returns the topics that have rows to replace. */
+    /** Finishes the table swaps of the last step if it was committed, and discards them otherwise. Returns the topics that have rows to replace. */
     Set<String> reload() {
         if (store != null) {
             stagingTables.settle(table -> true);
@@ -89,7 +89,7 @@ public final class Replacement {
         }
     }
 
-    /** Asks the worker for the step. If it has none to give, the rows to replace go at once. */
+    /** Asks the worker to deliver the replaced topics in one step. If the worker can't, their old rows are deleted at once. */
     public void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
         if (!worker.replace(topics)) {
@@ -101,12 +101,11 @@ public final class Replacement {
         return toReplace.containsKey(topic);
     }
 
-    /** Returns whether the present step does more than write its records. */
+    /** Returns whether the present step replaces old rows or follows a source's change, besides writing its records. */
     public boolean isActive() {
         return !due.isEmpty() || altered.isActive();
     }
 
-    /** See {@link AlteredSources#follow}. */
     boolean follow(AlterationException alteration) {
         return altered.follow(alteration, alteration.record());
     }
@@ -116,12 +115,10 @@ public final class Replacement {
         return !due.isEmpty() || altered.hasChangeOf(topic);
     }
 
-    /** See {@link AlteredSources#followed}. */
     int followedChanges() {
         return altered.followed();
     }
 
-    /** See {@link AlteredSources#onUnwritten}. */
     void onUnwritten(SinkRecord record) {
         altered.onUnwritten(record);
     }
@@ -134,7 +131,7 @@ public final class Replacement {
         stagingTables.complete(transaction);
     }
 
-    /** A refilled table gets the index for its key when a row is made for it. */
+    /** Finishes the step's table swaps. It then prepares a row for each swapped table, since that creates the index for its key. */
     void afterCommit() {
         List<SinkRecord> examples = List.copyOf(firstRows);
         reload();
@@ -148,7 +145,7 @@ public final class Replacement {
         }
     }
 
-    /** Makes way for a topic's first row. Returns true for a tombstone before that row, which may not fit the table and has nothing to delete. */
+    /** Returns whether to skip a record, such as a tombstone before a replaced topic's first row. At that first row, the old rows become due for deletion. */
     boolean absorbs(SinkRecord record, boolean isAtPosition) throws RowException {
         String topic = record.originalTopic();
         if (toReplace.isEmpty()
@@ -163,7 +160,7 @@ public final class Replacement {
         if (table != null && due.contains(topic)) {
             chooseWay(record, table);
         }
-        // Rows that another topic has retired in this table may have the keys of the new ones, so they can't go later.
+        // Another topic's old rows in this table may have the keys of the new rows, so they must go now too.
         Map.copyOf(toReplace).forEach((old, header) -> {
             if (old.equals(topic) || (table != null && header.tables().contains(table.name()))) {
                 makeDue(old, isAtPosition);
@@ -224,7 +221,7 @@ public final class Replacement {
                 Term.table(topic));
     }
 
-    /** Deletes the rows that are in the way of those made so far, or else all that are due. */
+    /** Deletes the old rows of the topics that have had new rows in this step. At the end of the step, deletes all that are due. */
     void deleteDue(LongTransaction transaction, boolean isEndOfStep) {
         for (String topic : undeleted.isEmpty() ? List.<String>of() : List.copyOf(undeleted)) {
             if (isEndOfStep || seen.contains(topic)) {

@@ -105,7 +105,7 @@ public final class RowPreparer {
         }
     }
 
-    /** Converts records again and again, until they change their tables no more. See {@link #convert}. */
+    /** Calls {@link #convert} until a conversion changes no table, and returns the items of that last one. */
     List<Item> prepare(
             List<SinkRecord> records,
             boolean isAtPosition,
@@ -221,19 +221,19 @@ public final class RowPreparer {
         return tables.isMirrored(record) || isDeleteOfRefusedRow(record, false);
     }
 
-    /** A delete by values has the values of its row. If the table can't hold those, it has refused that row, and nothing is to be deleted. */
+    /** Returns whether a record is a delete that may be dropped if its values don't fit the table. The table must then have refused that row before. */
     private boolean isDeleteOfRefusedRow(SinkRecord record, boolean isAtPosition) {
         return (isAtPosition || tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
     }
 
     /**
-     * Changes a table so that it takes a refused row, if the sink may do that. Returns whether the row is a bad record.
+     * Returns whether a refused row is a bad record. First it tries to make the table take the row: by allowing null, widening, or dropping a constraint.
      *
      * @throws TablesChangedException after such a change
      */
     boolean isBad(SinkRecord record, SinkRow row, Refusal refusal) {
         checkTables();
-        // Only a schema tells that a field has vanished or become optional; without one, the record may just be wrong.
+        // Only a schema shows that a field is gone or optional. Without one, the record may just be wrong.
         if (refusal.kind() == FailureKind.NULL
                 && record.value() instanceof Struct
                 && tables.alterations().allowNulls(row)) {
@@ -264,7 +264,7 @@ public final class RowPreparer {
         }
     }
 
-    /** Drops the constraints that the sink has added to a row's table until the load is over, if one of those may have refused it. */
+    /** If a constraint has refused a row, drops the constraints that the sink has added to its table. They come back after the load. */
     void suspendConstraints(SinkRow row, Refusal refusal) {
         if (refusal.kind().isOfConstraint()
                 && tables.described().suspendConstraints(row.target().table())) {
@@ -272,12 +272,11 @@ public final class RowPreparer {
         }
     }
 
-    /** Call it when topics may be read again from their beginning. */
+    /** Forgets the changes of keys that were handled, since their topics may be read again from their beginning. */
     public void onOpened() {
         rekeyed.forget();
     }
 
-    /** Forgets the known tables. */
     public void forget() {
         rows.forget();
         net.forget();

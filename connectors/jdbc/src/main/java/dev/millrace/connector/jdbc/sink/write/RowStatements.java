@@ -33,7 +33,7 @@ final class RowStatements {
             super(reason);
         }
 
-        /** A row that lacks a value would have to be inserted. */
+        /** Returns the error for a row that has an unavailable value, and that the table lacks, so that it can't be updated. */
         private static RefusedRowException missing(SinkRow row) {
             return new RefusedRowException("column '" + row.unavailable() + "' of table "
                     + row.target().table() + ", which has no such row yet, " + UnavailableValue.REASON);
@@ -48,7 +48,7 @@ final class RowStatements {
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
 
-    /** The tables that have left out a row without an error, and whether that has been reported. */
+    /** The tables that have ignored a row without an error, as a trigger may, and whether that has been reported. */
     private final Map<TableName, Boolean> ignoring = new ConcurrentHashMap<>();
 
     private final int batchSize;
@@ -61,7 +61,7 @@ final class RowStatements {
     private volatile @Nullable Sent current;
     private volatile boolean isNetted;
 
-    /** The long transaction of the last rows, unless they have failed. It still has their locks. */
+    /** The open transaction of the last rows; null after a failure. It still locks their tables, so the bulk writer need not read their definitions again. */
     private volatile @Nullable LongTransaction continued;
 
     RowStatements(Database database, int batchSize) {
@@ -123,7 +123,7 @@ final class RowStatements {
         return isSent;
     }
 
-    /** Sets whether superseded rows are left out. A delete may then miss its row, and an insert find one, without any fault. */
+    /** Sets whether superseded rows are skipped. It is then no fault if a delete finds no row, or an insert finds one. */
     void setNetted(boolean netted) {
         isNetted = netted;
     }
@@ -191,7 +191,7 @@ final class RowStatements {
         }
     }
 
-    /** Changes the rows that exist, and returns the inserts that are left. */
+    /** Updates or deletes rows that no unique key finds, by a search. Returns the upserts that have found no row, as inserts. */
     private List<SinkRow> search(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         var search = KeySearch.byKey(statements, first);
@@ -211,8 +211,8 @@ final class RowStatements {
     }
 
     /**
-     * Returns whether a table has left out a row without an error, as its trigger may. A driver that joins several rows in one statement does not
-     * tell. It returns true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
+     * Returns whether a table has ignored a row without an error, as its trigger may. A driver that joins several rows in one statement does not report this. The
+     * result is true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
      */
     boolean takeIgnoredRows(TableName table) {
         return ignoring.replace(table, false, true);
@@ -230,7 +230,7 @@ final class RowStatements {
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
     private boolean isSameStatement(SinkRow first, SinkRow row) {
         if (!first.deletesByValues()) {
-            // Each interim row has a target of its own.
+            // Targets are compared with equals too, since each interim row has its own instance.
             boolean areWhole = first.unavailable() == null && row.unavailable() == null;
             return row.action() == first.action()
                     && (row.target() == first.target()

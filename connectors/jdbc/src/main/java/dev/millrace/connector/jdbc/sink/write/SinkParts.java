@@ -75,7 +75,7 @@ public record SinkParts(
                 histories);
     }
 
-    /** Returns the tables that the sink has made, by their notes beside the stored offsets. */
+    /** Returns the {@link DescribedTables} of a task, with the notes that earlier tasks have stored in the table of offsets. */
     public static DescribedTables describedTables(
             JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {
         SinkOffsets offsets = config.usesDescriptions() ? stored : null;
@@ -97,7 +97,7 @@ public record SinkParts(
         }
     }
 
-    /** Runs a transaction. If it fails for good, a table that someone has changed may be the cause. */
+    /** Runs a transaction. After a failure that is not transient, it checks whether a table was altered meanwhile, and throws if so. */
     @Nullable
     Refusal checkingTables(Supplier<@Nullable Refusal> transaction) {
         try {

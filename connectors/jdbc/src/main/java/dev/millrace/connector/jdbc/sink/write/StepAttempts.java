@@ -28,12 +28,12 @@ public final class StepAttempts {
     private static final Logger LOG = LoggerFactory.getLogger(StepAttempts.class);
 
     /**
-     * Each restart follows a change of a table or of the rows that are set aside. After so many, the task pauses and shows that it is retrying.
-     * Those for a source's new key or type don't count, since the next step would repeat them all.
+     * After so many restarts of a step, the task pauses and shows that it is retrying. A step restarts when a table changes or a row is set aside. Restarts for a
+     * source's new key or type don't count, since the next step would repeat them all.
      */
     private static final int RESTARTS_MAX = 20;
 
-    /** A step waits this long for parents from other topics or sinks. Those may be waiting for its own rows. */
+    /** A step waits at most this long for parent rows from other topics or sinks, since those may in turn be waiting for this step's rows. */
     private static final long PARENTS_MS_MAX = 3_000;
 
     private final SinkParts parts;
@@ -44,10 +44,10 @@ public final class StepAttempts {
     private @Nullable OrderedStep ordered;
     private @Nullable Long parentsDueMs;
 
-    /** Whether the attempt has changed a table that its rollback takes away, so that no later attempt may build on that change. */
+    /** Whether this attempt has altered a table that it has created itself. A rollback drops that table, so the next attempt must begin from scratch. */
     private boolean hasAlteredNewTable;
 
-    /** Whether a first attempt has failed at records that the worker's next step has too. That step is then ordered at once. */
+    /** Whether a first attempt has failed at records that the worker's next step has too. That step then skips its first attempt, and is ordered. */
     private boolean needsOrder;
 
     public StepAttempts(SinkParts parts, StepWriter writer) {
@@ -60,7 +60,7 @@ public final class StepAttempts {
         return step != null;
     }
 
-    /** Returns whether the open step is the worker's, which ends at a position. */
+    /** Returns whether the open step comes from the worker and ends at a position, unlike a {@link HeldStep}. */
     boolean isAtPosition() {
         return !(step instanceof HeldStep);
     }
@@ -90,7 +90,7 @@ public final class StepAttempts {
         }
     }
 
-    /** An embedded database would stay locked while the source is read. */
+    /** Returns whether streaming a step without a known end would keep an embedded database locked for as long as the source is read. */
     private boolean wouldLockFile(SinkStep given) {
         JdbcSinkConfig config = parts.config();
         return given.isOpenEnded()
@@ -128,7 +128,7 @@ public final class StepAttempts {
         return current.isLastBatch();
     }
 
-    /** The tables of a first load are created within its transaction where that works, so that no reader finds them empty. */
+    /** Lets a first load create its tables within its transaction, where the database allows it, so that no reader finds them empty. */
     private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
         long newPartitions = batch.stream()
                 .filter(record -> record.originalKafkaOffset() == 0)
@@ -146,7 +146,7 @@ public final class StepAttempts {
         try {
             return parts.rows().bufferOf(fresh, isAtPosition());
         } catch (RowException | AlterationException e) {
-            if (!writer.isEmpty()) { // These rows are made for their tables as they are now.
+            if (!writer.isEmpty()) { // These rows fit only the tables before any change.
                 writer.send();
                 writer.await();
             }
@@ -157,8 +157,8 @@ public final class StepAttempts {
     }
 
     /**
-     * Alters a table within the transaction that has created it, so that a first load need not start over. That would lock out the readers of
-     * any other table. And in a topic of several partitions, the records from before and after the change come in any order.
+     * Alters a table within the transaction that has created it, so that a first load need not start over. Any other alteration restarts the step: it would lock
+     * out the readers of an older table, and with several partitions the records from before and after the change come in any order.
      */
     private void alterNewTable(AlterationException alteration) {
         String topic = alteration.record().originalTopic();
@@ -185,7 +185,7 @@ public final class StepAttempts {
         return fresh;
     }
 
-    /** Takes a batch of a later attempt, and returns whether all rows are sent. Large buffers save passes, so only the memory limits them. */
+    /** Buffers a batch of an ordered attempt, and returns whether all rows are sent. A large buffer saves passes, so only the memory limits it. */
     private boolean order(OrderedStep attempt, SinkStep current, List<SinkRecord> batch) {
         writer.add(WriteBuffer.of(attempt.itemsOf(batch)));
         return (writer.isMemoryFull() || current.isLastBatch())
@@ -212,7 +212,7 @@ public final class StepAttempts {
         }
     }
 
-    /** Returns the end of an attempt in which a key refuses a row that other topics or sinks may make valid. */
+    /** Returns the exception for a row whose parent other topics or sinks may yet write: a retry for a few seconds, and then a split of the step. */
     RuntimeException awaitParents() {
         if (isAtPosition()) {
             long nowMs = parts.clockMs().getAsLong();
@@ -224,11 +224,11 @@ public final class StepAttempts {
         return new GivenUpException("a foreign key or a deferred check refuses a row at its end", true);
     }
 
-    /** Has a step that is rolled back start over or split. Throws the cause if neither can help. */
+    /** Restarts or splits a step that was rolled back. Throws the cause if neither can help. */
     private void recover(SinkStep failed, RuntimeException cause) {
         if (cause instanceof SinkOffsets.MovedException) {
             parts.partitions().reload();
-            // The next attempt skips the records that are written, so it must not replace a table with the rest.
+            // The next attempt skips the written records, so it must not replace a table with only the rest.
             replacement.discard();
         } else if (cause instanceof RowPreparer.TablesChangedException
                 || (cause instanceof JdbiException e

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StepWriter {
 
-    /** Leaves room for the buffer in the database and the next one, and for a batch beyond the limit in each. */
+    /** A write buffer takes a third of the memory: one is being written, one is being filled, and each may exceed its limit by a batch. */
     private static final int BUFFERS_PER_MEMORY = 3;
 
-    /** The memory of the buffers of all tasks of this worker. Beyond the limit, they gather nothing. */
+    /** The memory of the write buffers of all tasks in this worker. Beyond the limit, each task sends its rows at once. */
     private static final AtomicLong HELD_BYTES = new AtomicLong();
 
     private final SinkParts parts;
@@ -34,7 +34,7 @@ public final class StepWriter {
 
     private WriteBuffer buffer = new WriteBuffer();
 
-    /** Waits for the work that the database has got last; null if that is done. */
+    /** Waits for the request that the database is working on, and handles its result; null if there is none. */
     private @Nullable Runnable running;
 
     private long runningBytes;
@@ -77,7 +77,6 @@ public final class StepWriter {
         return HELD_BYTES.get() >= heldBytesMax;
     }
 
-    /** Removes the gathered rows. */
     WriteBuffer take() {
         WriteBuffer taken = buffer;
         buffer = new WriteBuffer();
@@ -93,7 +92,7 @@ public final class StepWriter {
         start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
     }
 
-    /** Such a delete could cascade to children that get another parent, or be the first half of an update. */
+    /** Returns whether a delete must wait for later rows: it could cascade to children that get another parent, or be the first half of an update. */
     private boolean mayDeleteTooEarly(SinkRow row) {
         return (row.action() == SinkRow.Action.DELETE || row.action() == SinkRow.Action.DELETE_AS_SPELLED)
                 && (row.target().hasDeclaredKey()
@@ -137,7 +136,7 @@ public final class StepWriter {
         }
     }
 
-    /** Waits until the database has done all that it has got. */
+    /** Waits until the database has finished the last request. */
     void await() {
         Runnable work = running;
         try {
@@ -200,7 +199,7 @@ public final class StepWriter {
         return transaction;
     }
 
-    /** Keeps the database from taking the open transaction for that of a lost worker. */
+    /** Pings the open transaction, so that it is not rolled back as the idle transaction of a lost worker. */
     void keepAlive() {
         long nowMs = parts.clockMs().getAsLong();
         if (transaction != null && config.idleTimeoutMs() > 0 && nowMs - pingMs >= config.idleTimeoutMs() / 4) {

@@ -47,7 +47,7 @@ public final class Transactions {
     private final RowStatements statements;
     private final @Nullable Histories histories;
 
-    /** The tables that have taken plain statements after a bulk statement had failed. */
+    /** The tables that get no bulk statements, since one has failed there and plain statements have worked. */
     private Set<TableName> plainTables = Set.of();
 
     private @Nullable TableName failedTable;
@@ -66,7 +66,7 @@ public final class Transactions {
     /**
      * Writes rows in one transaction. Returns null when it is committed.
      *
-     * @param offsets changes the stored offsets; first, so that a replaced task waits there and then learns of its replacement
+     * @param offsets moves the stored offsets. It runs first, so that a zombie task waits for their lock, and then finds them moved
      * @param defers whether deferrable keys are checked at the end
      * @throws JdbiException when the database has failed
      */
@@ -82,12 +82,10 @@ public final class Transactions {
         });
     }
 
-    /** See {@link RowStatements#takeIgnoredRows}. */
     public boolean takeIgnoredRows(TableName table) {
         return statements.takeIgnoredRows(table);
     }
 
-    /** See {@link RowStatements#setNetted}. */
     void setNetted(boolean isNetted) {
         statements.setNetted(isNetted);
     }
@@ -108,7 +106,7 @@ public final class Transactions {
                 FailureKind kind =
                         failure instanceof RowStatements.RefusedRowException ? FailureKind.ROW : database.kindOf(e);
                 if (kind == FailureKind.CONFLICT && attempt < CONFLICTS_MAX) {
-                    // At once, before the worker's long pause.
+                    // Retry at once, since the worker would pause for long.
                     LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
                 } else if (failure != null && !rows.isEmpty() && kind.isOfRecord()) {
                     return new Refusal(e, failure, kind);
@@ -126,8 +124,8 @@ public final class Transactions {
     }
 
     /**
-     * Starts a single attempt of {@link #write}. The supplier waits for it and tells whether it was committed; it throws only
-     * for an outage, since {@link #write} handles all other failures when it meets them again.
+     * Starts a single attempt of {@link #write}. The supplier waits for it, and tells whether it has succeeded. It throws only for an outage: after any other
+     * failure the caller writes the rows again, and {@link #write} handles the failure then.
      */
     BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows, Scope scope) {
         Database.Running running = start(offsets, rows, null, plainTables, scope);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the rows that wait for a foreign key, or sets them aside. Task's thread only. */
 public record WaitingRetries(SinkParts parts) implements WaitingWriter {
 
-    /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
+    /** Writes the waiting rows that their foreign keys allow by now, and sets aside the rows that have waited too long. */
     public void run() {
         try {
             parts.waiting().retry(this);

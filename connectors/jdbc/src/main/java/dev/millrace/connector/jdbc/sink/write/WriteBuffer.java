@@ -12,7 +12,7 @@ import java.util.List;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The records and rows that are gathered to be sent together, singly or in blocks. Task's thread only. */
+/** Gathers records and their rows, as single rows or as blocks of columns, until they are sent to the database together. Task's thread only. */
 final class WriteBuffer {
 
     private sealed interface Part {
@@ -29,7 +29,7 @@ final class WriteBuffer {
     private long heapBytes;
     private boolean hasDeletes;
 
-    /** The first block, while all parts are blocks with its target and action. */
+    /** The first block, as long as all parts are blocks with the same target and action; else null. */
     private @Nullable RowBlock model;
 
     static WriteBuffer of(List<Item> items) {
@@ -103,7 +103,7 @@ final class WriteBuffer {
         return items;
     }
 
-    /** Prepares to move the stored offsets past all records. Of a block, only the last record counts for that. */
+    /** Prepares to move the stored offsets past all buffered records. Of a block, only the last record's offset is needed. */
     Partitions.Move moveIn(Partitions partitions) {
         List<SinkRecord> ends = new ArrayList<>();
         for (Part part : parts) {
@@ -123,7 +123,6 @@ final class WriteBuffer {
         }
     }
 
-    /** Returns the rows to send. */
     List<SinkRow> rows(NetChanges net) {
         if (model != null) {
             return new ColumnarRows(

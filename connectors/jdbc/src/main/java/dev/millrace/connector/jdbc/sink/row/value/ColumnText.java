@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a column's values so that those that the database holds for equal have the same text.  */
+/** Converts a column's values to canonical text: values that the database treats as equal, such as 1.0 and 1.00, get the same text. */
 public final class ColumnText {
 
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
@@ -55,7 +55,7 @@ public final class ColumnText {
         }
     }
 
-    /** Any column takes any type, and a float without a fraction may become a whole number. */
+    /** Returns the text in a database such as SQLite, where any column takes any type, and 2.0 may be stored as 2. */
     private static String ofAnyType(ColumnType type, Object value) throws ValueException {
         if (value instanceof Double number && Math.rint(number) == number && Math.abs(number) < 0x1p63) {
             return Long.toString(number.longValue());

@@ -31,8 +31,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the values of records for their columns. Refuses each value that the database would change silently, and leaves
- * the checks that it does itself to the database.
+ * Converts the values of records for their columns. It refuses each value that the database would change silently. Values that the database refuses by itself are
+ * not checked here.
  */
 public final class ColumnValues {
 
@@ -118,13 +118,13 @@ public final class ColumnValues {
         return types.driverValue(column, value);
     }
 
-    /** SQLite itself would convert a number for a column of text or floats, and not exactly. */
+    /** Returns whether a value goes to SQLite with its own type. A number for a text or float column does not, since SQLite would convert it inexactly. */
     private static boolean keepsType(ColumnType column, @Nullable Schema schema, Object value) {
         boolean convertsNumbers = column.kind() == Kind.TEXT || column.kind() == Kind.FLOAT64;
         return ConnectTypes.logicalType(schema) == null && !(value instanceof Number && convertsNumbers);
     }
 
-    /** Returns whether the column gets the number, text or bytes of a logical type, because it has no use for their meaning. */
+    /** Returns whether a logical type is written as its underlying number, text or bytes, as a timestamp is for a BIGINT column. */
     private static boolean keepsCarrier(ColumnType column, @Nullable Schema schema) {
         LogicalType logical = column.isTemporal() ? null : ConnectTypes.logicalType(schema);
         if (schema == null || logical == null) {
@@ -180,7 +180,7 @@ public final class ColumnValues {
         return elements;
     }
 
-    /** A boolean field in a text column gets the database's own text. */
+    /** Converts a value to its column's kind. A boolean field for a text column stays as it is, so that the database writes its own text for it. */
     private Object converted(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
         return switch (column.kind()) {
             case WHOLE_NUMBER -> whole(number(column, value));
@@ -217,7 +217,7 @@ public final class ColumnValues {
         return isVariable || number.scale() >= ColumnType.UNDECLARED_SCALE ? number.stripTrailingZeros() : number;
     }
 
-    /** Refuses the text of a code, such as 01067, +4930 or 12e3. */
+    /** Checks text that goes to a column of numbers. Refuses codes that would read differently as a number, such as 01067, +4930 or 12e3. */
     private Object number(ColumnType column, Object value) throws ValueException {
         if (value instanceof String text && Numbers.notFinite(text) == null) {
             if (isCode(column, text)) {
@@ -229,7 +229,7 @@ public final class ColumnValues {
         return value;
     }
 
-    /** Most numbers pass without a pattern. */
+    /** Returns whether text is such a code. The first characters are tested first, so that most numbers need no regular expression. */
     private static boolean isCode(ColumnType column, String text) {
         if (!text.isEmpty() && text.charAt(0) <= '0' && CODE.matcher(text).lookingAt()) {
             return true;
@@ -249,7 +249,7 @@ public final class ColumnValues {
         return isLong ? (Object) number.longValue() : number;
     }
 
-    /** Rounds the values of float fields only: a binary fraction is seldom the intended number. */
+    /** Converts a number to a column's scale. Only a float field is rounded, since its binary fraction is seldom exact; others that don't fit are refused. */
     private BigDecimal decimal(ColumnType column, Object value, boolean typed) throws ValueException {
         BigDecimal number = Numbers.toDecimal(value);
         if (column.scale() == ColumnType.ANY_SCALE || mixesTypes) {
@@ -281,7 +281,7 @@ public final class ColumnValues {
         return number;
     }
 
-    /** Databases cut or drop blanks at the end silently. */
+    /** Returns the text for a column. It checks length and trailing blanks here, since databases cut or drop such blanks silently. */
     private Object text(ColumnType column, Object value) throws ValueException {
         String text = text(value);
         int size = column.size();
@@ -313,7 +313,7 @@ public final class ColumnValues {
         return value instanceof BigDecimal ? ConnectValues.toText(value) : value.toString();
     }
 
-    /** JSON without a schema has no other form for bytes than text. */
+    /** Returns the bytes for a column. Decoding Base64 gets a warning only if the value has a schema, since JSON without one has no other form for bytes. */
     private byte[] bytes(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
         byte[] bytes = Conversions.toBytes(value);
         if (schema != null && value instanceof String text && !text.isEmpty() && !text.startsWith("\\x")) {

@@ -18,9 +18,9 @@ public enum Loss {
             false,
             "is a string of JSON, so the text column gets it in quotes, unlike any earlier text;"
                     + " use a JSON column, and write all rows again"),
-    /** Gets no warning: in a column of numbers that the user has made, this is the text's meaning. */
+    /** Text such as "42" becomes a number. This gets no warning, since the user has chosen a column of numbers for it. */
     TEXT_AS_NUMBER(false, ""),
-    /** The two zeros are one key in every database. */
+    /** This merges no keys, since every database treats 0.0 and -0.0 as one key anyway. */
     NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
 
     private final boolean mergesKeys;
@@ -35,7 +35,7 @@ public enum Loss {
         return mergesKeys;
     }
 
-    /** Returns cause and remedy, which go on from the column's name. */
+    /** Returns the cause and the remedy, as the rest of a sentence that begins with the column's name. */
     public Text description() {
         return Text.format(template);
     }

@@ -34,7 +34,7 @@ public final class PlainVectors {
                 && dateZone.normalized().equals(ZoneOffset.UTC);
     }
 
-    /** Returns the vector of a {@link FittedColumn.Primitive}, or null. */
+    /** Returns the vector for a {@link FittedColumn.Primitive}; null if the values must be converted one by one. */
     public @Nullable ColumnVector fit(ColumnValues.Fitting fitting, ColumnVector given, int rows, boolean isKey) {
         ColumnType column = fitting.column();
         LogicalType logical = ConnectTypes.logicalType(fitting.schema());
@@ -60,7 +60,7 @@ public final class PlainVectors {
         return isUnchanged ? given : null;
     }
 
-    /** The keys 1.0 and 1.00 would become one. */
+    /** Returns a vector of decimals that fit the column, or null. Keys are not parsed from text here, since "1.0" and "1.00" would become one key. */
     private static @Nullable ColumnVector decimals(ColumnType column, ColumnVector given, int rows, boolean isKey) {
         boolean isFixed = column.scale() != ColumnType.ANY_SCALE;
         ColumnVector numbers = given.type() == VectorType.STRING && isFixed && !isKey

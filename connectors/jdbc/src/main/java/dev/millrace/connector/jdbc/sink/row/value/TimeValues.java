@@ -31,19 +31,19 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts values for columns of dates, times of day and timestamps. The database reads text that is not in the form of ISO
- * 8601, unless that has a part that the column would drop.
+ * Converts values for columns of dates, times of day and timestamps. Text that is not ISO 8601 is left to the database to parse, but is refused if the column
+ * would drop a part of it, such as its zone.
  */
 public final class TimeValues {
 
-    /** Keeps the patterns fast. */
+    /** Longer text is refused, which keeps the regular expressions fast. */
     static final int LENGTH_MAX = 200;
 
     /** Values that only databases have: a month or day of 0, and the hours from 24. */
     private static final Pattern BEYOND_THE_CALENDAR = Pattern.compile(
             "\\d{4}-(00-\\d\\d|\\d\\d-00)|(2[4-9]|[3-9]\\d):[0-5]\\d(?!:6)|\\d{4}-\\d\\d-\\d\\d[T ]24:00");
 
-    /** A time with colons, or its digits after those of a date, and the text that follows it. */
+    /** Matches a time of day, as in {@code 10:15:30} or {@code 20240301T101530}, with its fraction and the text after it. */
     private static final Pattern TIME_OF_DAY = Pattern.compile(
             "(?is)(?<time>\\d{1,3}:\\d\\d?(?::\\d\\d?)?|(?<=\\d{8}[T ]?)\\d{4}(?:\\d\\d)?|^\\d{6}(?=\\.))"
                     + "(?:[.,](?<fraction>\\d*?)0*(?!\\d))? ?(?<half>[AP]M\\b)?(?<rest>.*)");
@@ -76,7 +76,7 @@ public final class TimeValues {
                                 + Pattern.quote(named.getDisplayName(true, TimeZone.SHORT, Locale.US)));
     }
 
-    /** Reads a number without a schema as Connect's JSON has it: days or milliseconds. */
+    /** Converts a number without a schema as Connect's JSON means it: days for a date, else milliseconds. */
     static Object ofCount(ColumnType column, Object count) throws ValueException {
         Schema schema = switch (column.kind()) {
             case DATE -> Date.SCHEMA;
@@ -105,7 +105,7 @@ public final class TimeValues {
         return text;
     }
 
-    /** Returns whether text is a time that only databases have. */
+    /** Returns whether text is a time that databases have and Java has not, such as {@code infinity} or {@code 2024-00-00}. */
     public static boolean isSpecial(String text) {
         return Times.isInfinite(text)
                 || BEYOND_THE_CALENDAR.matcher(text).lookingAt()
