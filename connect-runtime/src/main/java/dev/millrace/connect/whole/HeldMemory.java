@@ -9,7 +9,7 @@ public final class HeldMemory {
 
     public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
 
-    /** With less than a few batches, a load could not begin before its end is known. */
+    /** The least read-ahead of a sink. With less than a few batches, it could not begin to write a large load before the load's end is known. */
     private static final long AHEAD_BYTES_MIN = 4 * WholeTransactions.BATCH_BYTES;
 
     private final long bytesMax;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SinkSteps {
     /** The operations of the sink task that the steps need. */
     public interface Host {
-        /** Goes back in a partition, and drops its records that are not delivered. */
+        /** Seeks back in a partition, and drops its records that are buffered but not delivered. */
         void seek(TopicPartition partition, long offset);
 
         /** Pauses exactly these partitions, and resumes the others that an earlier call has paused. */
@@ -50,7 +50,7 @@ public final class SinkSteps {
     /** After so many waits for a position, the task waits in its polls instead. A consumer whose polls never wait may not get through a rebalance. */
     private static final int WAITS_MAX = 50;
 
-    /** A step that gets no records for this long is rolled back, since a task that has lost its brokers keeps its successor's rows locked. */
+    /** A step that gets no records for this long is rolled back. Otherwise a task that has lost its brokers would keep rows locked that its successor needs. */
     private static final long SILENCE_MS_MAX = 30_000;
 
     /** After this time without records, the step checks that its end offsets still exist, and a streaming step gives way to waiting tables. */
@@ -224,7 +224,7 @@ public final class SinkSteps {
     }
 
     private void choose(long nowMs) {
-        // Under heavy traffic, one large step would follow another, and leave no time for the other topics.
+        // Topics without positions get their turn, or one large step after another would starve them.
         boolean isTurnOfPlainTopics = nowMs < plainUntilMs && whole.isBefore(plainEnds);
         Goal newest = isTurnOfPlainTopics ? null : goals.newest(nowMs);
         progressMs = nowMs;
@@ -423,7 +423,7 @@ public final class SinkSteps {
             return 0;
         }
         failedEnds = goal.position().ends();
-        // A later record may correct the cause, or be a missing parent.
+        // The next attempt takes later records too: they may correct the row, or bring its parent.
         replaced.lookAgain();
         yieldToPlainTopics(nowMs + 2 * PAUSE_MS_MAX);
         giveUp();

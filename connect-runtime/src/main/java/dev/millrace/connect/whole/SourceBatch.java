@@ -20,7 +20,7 @@ record SourceBatch(String mirror, long number) {
         try {
             return mirror == null ? null : new SourceBatch(mirror, Long.parseLong(number));
         } catch (NumberFormatException e) {
-            return null; // Any producer can write these headers.
+            return null; // Any producer can write these headers, so ignore bad ones.
         }
     }
 

@@ -68,7 +68,7 @@ final class StepGoals {
         return replaced.names().contains(topic) || positions().kindOf(topic) != Positions.Kind.PLAIN;
     }
 
-    /** Catches up with the positions after a rebalance, and at a topic's first records. Returns false if the polled records have to be read again. */
+    /** Reads the topic of positions to its end after a rebalance, and at a topic's first records. Returns false if that fails; the poll is then repeated. */
     boolean sync(Set<TopicPartition> polled) {
         List<String> unknown = Stream.concat(polled.stream().map(TopicPartition::topic), replaced.names().stream())
                 .filter(topic -> !syncedTopics.contains(topic))
@@ -154,7 +154,7 @@ final class StepGoals {
         Set<String> completed = new Goal(position, ends, Set.of()).covers(needed) ? complete.topics() : Set.of();
         ends.keySet().removeIf(each -> replaced.names().contains(each.topic()) && !completed.contains(each.topic()));
         if (completed.isEmpty() && replaced.areUnderWay()) {
-            // An old view beside newer tables of its source is a state that the source never had.
+            // The source's other tables wait too, or readers would see them beside an outdated view.
             Set<String> waiting = positions().sharingSource(topics, replaced.names());
             ends.keySet().removeIf(each -> waiting.contains(each.topic()));
         }

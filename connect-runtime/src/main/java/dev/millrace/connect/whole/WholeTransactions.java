@@ -60,10 +60,10 @@ public final class WholeTransactions {
 
     private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
 
-    /** A batch of this size gets no further source batch. */
+    /** Once a batch has this size, no further source batch is added to it. */
     static final long BATCH_BYTES = 2_000_000;
 
-    /** The next poll may read this many offsets: 500 records, each with a commit marker. */
+    /** The most offsets that one poll covers: 500 records, each followed by a commit marker. */
     private static final int POLL_OFFSETS = 1_000;
 
     private final Input input;
@@ -163,7 +163,7 @@ public final class WholeTransactions {
         return buffers.values().stream().anyMatch(buffer -> buffer.position(input) < buffer.endIn(plainEnds));
     }
 
-    /** Moves the consumer back to a partition's held records, and drops them. Returns whether there were any. */
+    /** Moves the consumer back to a partition's first buffered record, and empties its buffer. Returns whether it had any records. */
     public boolean unread(TopicPartition partition) {
         long first = firstHeld(partition);
         if (first >= 0) {

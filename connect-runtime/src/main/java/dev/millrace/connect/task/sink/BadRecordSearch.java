@@ -168,7 +168,7 @@ final class BadRecordSearch {
                 .giveUp(new FailedRecord(
                         settings.id(), Stage.TASK_PUT, instance.task().getClass(), error, bad.consumed(), null));
         batch.noteGivenUp(bad.position());
-        consecutive++; // One suspect remains: the search ends only with a written record.
+        consecutive++; // One suspect remains, so the search goes on until a record is written.
         finish(part, ends);
         return 0;
     }

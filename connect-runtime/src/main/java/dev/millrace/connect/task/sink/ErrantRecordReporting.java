@@ -42,7 +42,7 @@ final class ErrantRecordReporting implements ErrantRecordReporter {
         return new Future<>() {
             @Override
             public boolean cancel(boolean mayInterrupt) {
-                return false; // The report is on its way.
+                return false; // The report is already being sent.
             }
 
             @Override

@@ -83,7 +83,7 @@ final class FilteredDeletes {
         keepsBack(name, record, Outcome.OTHER);
     }
 
-    /** Notes the consumer's next record. Returns whether the target must not get it. */
+    /** Notes the consumer's next record and the filter's outcome for it. Returns whether it is a delete that the target must not get. */
     boolean keepsBack(TopicPartition name, ConsumerRecord<byte[], byte[]> record, Outcome outcome) {
         Partition partition = ports.filter().isEmpty() ? null : partitionOf(name, record);
         if (partition == null || record.offset() < partition.since) {

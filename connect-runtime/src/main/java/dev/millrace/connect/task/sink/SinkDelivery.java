@@ -95,7 +95,7 @@ final class SinkDelivery {
         if (state == Corrections.State.READING) {
             input.context.timeout(0);
         } else if (state == Corrections.State.FOUND) {
-            // The connector drops the records that it holds when it closes their partitions.
+            // Close and reopen the partitions, so that the connector drops the records that it holds.
             Set<TopicPartition> partitions = input.offsets.partitions();
             Map<TopicPartition, OffsetAndMetadata> written = instance.task().preCommit(deliverable(partitions));
             instance.task().close(partitions);

@@ -22,7 +22,7 @@ final class SinkInput implements WholeTransactions.Input {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkInput.class);
 
-    /** Less than the time that a task has to stop. */
+    /** The timeout for looking up offsets. It is shorter than the time that a task has to stop. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Consumer<byte[], byte[]> consumer;

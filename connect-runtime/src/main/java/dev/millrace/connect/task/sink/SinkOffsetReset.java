@@ -31,7 +31,7 @@ final class SinkOffsetReset {
     private final SinkOffsets offsets;
     private final String policy;
     private final TaskClock clock;
-    /** The first positions of partitions without a committed offset, until the connector has opened them. */
+    /** The offsets that the reset policy has chosen for partitions without a committed offset, until the connector has opened them. */
     private final Map<TopicPartition, Long> firstPositions = new HashMap<>();
 
     SinkOffsetReset(Consumer<byte[], byte[]> consumer, SinkOffsets offsets, String policy, TaskClock clock) {

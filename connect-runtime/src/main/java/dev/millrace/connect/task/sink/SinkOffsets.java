@@ -185,7 +185,7 @@ final class SinkOffsets {
         safe.put(partition, offset);
     }
 
-    /** Returns where to continue when the connector can't store the delivered records. */
+    /** Returns the offsets before which all records are known to be written. The task goes back to them if the connector loses records. */
     Map<TopicPartition, Long> safe() {
         return Map.copyOf(safe);
     }

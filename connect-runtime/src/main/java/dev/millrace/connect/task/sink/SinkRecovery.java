@@ -39,7 +39,7 @@ public record SinkRecovery(
     /** When a failed write starts a search for the bad record. */
     public enum Search {
         NEVER,
-        /** A connector that reports its bad records itself throws only for other reasons. */
+        /** Searches only if the connector does not report bad records itself. If it does, its exceptions have other causes. */
         UNLESS_CONNECTOR_REPORTS,
         ALWAYS
     }

@@ -47,7 +47,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final BadRecordSearch search;
     private final Vitals vitals;
 
-    /** The end of the input for which the connector has flushed all records that it has. */
+    /** The end of the input up to which the connector has flushed; null if records have come since. */
     private @Nullable InputEnd flushed;
 
     private long nextCommitMs;
@@ -244,7 +244,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (!partitions.isEmpty()) {
             input.steps.onRebalance();
             instance.task().open(partitions);
-            input.rewind(); // The consumer returns records right after this callback, within the same poll.
+            input.rewind(); // Seek now: the consumer returns records right after this callback, within the same poll.
             input.reset.onOpened();
         }
     }

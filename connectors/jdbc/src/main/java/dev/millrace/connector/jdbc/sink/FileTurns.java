@@ -14,7 +14,7 @@ final class FileTurns {
     private static final long PAUSE_MS_MIN = 500;
     private static final long TURN_MS_MAX = 30_000;
 
-    /** A short copy needs no pause. */
+    /** The first turn is at least this long, so that a short copy ends without a pause. */
     private static final long FIRST_TURN_MS_MIN = 5_000;
 
     /** A turn with more records than this is a bulk load. It does not end when the sink catches up, since a pause would only delay the load. */

@@ -164,7 +164,7 @@ public final class Sink implements TableWriter {
                     stored.createTable();
                     stored.alter(offsets);
                     KeyLogs logs = stored.keyLogs();
-                    if (logs != null) { // After a reset, the user or the operation decides about the old rows.
+                    if (logs != null) { // After a reset, the old rows must not be deleted automatically.
                         logs.forget(log -> offsets.containsKey(log.origin().topicPartition()));
                     }
                 });
@@ -287,7 +287,7 @@ public final class Sink implements TableWriter {
             database.contact().onCallEnd();
         }
         if (!waiting.isEmpty() || offsets != null || config.usesDescriptions()) {
-            // Kafka's worker calls an idle task once a minute.
+            // Ask for an earlier call: Kafka's worker calls an idle task only once a minute.
             context.timeout(waiting.isEmpty() ? CHECK_INTERVAL_MS : WAITING_INTERVAL_MS);
         }
     }

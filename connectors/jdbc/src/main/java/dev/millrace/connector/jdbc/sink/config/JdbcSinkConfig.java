@@ -247,7 +247,7 @@ public final class JdbcSinkConfig {
         }
     }
 
-    /** Returns 0 for no limit. */
+    /** Returns the time after which an idle transaction is rolled back; 0 for no limit. */
     public int idleTimeoutMs() {
         return exactlyOnce() ? settings.getInt(SinkSettings.IDLE_TIMEOUT_MS) : 0;
     }

@@ -178,7 +178,7 @@ public final class Histories {
         begunRenewals = 0;
     }
 
-    /** Gives new tables the index for the sink's lookups, and one for those of their readers. Call it outside a step. */
+    /** Indexes new history tables by key hash and end for the sink's lookups, and by the source's key for readers. Call it outside a step. */
     public void addIndexes() {
         SearchIndexes indexes = tables.described().searchIndexes();
         keys.forEach((table, key) -> {

@@ -99,7 +99,7 @@ final class HistoryTable {
                 while (found.next()) {
                     String key = found.getString(1);
                     long from = columns.read(found, 2);
-                    // Unlike an update, an upsert has a bulk statement.
+                    // An upsert is used since, unlike an update, it has a bulk statement.
                     var row = new SinkRow(
                             SinkRow.Action.UPSERT,
                             withEnd,

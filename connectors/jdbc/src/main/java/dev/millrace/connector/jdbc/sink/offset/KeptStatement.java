@@ -26,7 +26,7 @@ final class KeptStatement {
         isValid = false;
     }
 
-    /** Database's thread only. A failure may leave a batch in the statement, or close it, so the next use prepares another. */
+    /** Runs work with the statement. After a failure, which may close it or leave a batch in it, the next use prepares it again. Database's thread only. */
     void use(Connection connection, Use use) throws SQLException {
         if (!connection.equals(owner)) {
             statement = null;

@@ -66,7 +66,7 @@ public final class KeyChanges {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     private LongStream.Builder logOf(SinkRecord record, Target target) {
         if (target != lastTarget || lastPartition == null || !Progress.isIn(lastPartition, record)) {
             TopicPartition partition = Progress.partition(record);

@@ -82,7 +82,7 @@ public final class KeyLogs {
     private final String owner;
     private final String inputOwner;
     private final String insert;
-    /** The committed ends of the logs that this task has added to, which spares each transaction a query for each table. */
+    /** Caches the last committed row of each log that this task adds to. That spares each transaction a query for each table. */
     private final Map<Origin, Tail> tails = new HashMap<>();
 
     private final Map<Origin, Tail> uncommitted = new HashMap<>();
@@ -257,7 +257,7 @@ public final class KeyLogs {
         handle.execute(dialect.delete(table, columns.subList(0, 2)), log.owner(), log.id());
     }
 
-    /** Returns the checksums of {@link #noteInput} by topic id. */
+    /** Returns the checksums that {@link #noteInput} has stored, by topic id. */
     public Map<String, Long> inputs() {
         return database.call(handle -> handle.select(dialect.select(table, columns, columns.subList(0, 1)), inputOwner)
                 .map((row, context) -> Map.entry(row.getString(2), row.getLong(4)))

@@ -22,7 +22,7 @@ public final class KeySet {
         sorted = LongStream.of(changes).map(change -> change & ~DELETED).toArray();
         Arrays.sort(sorted);
         for (long change : changes) {
-            // Among equal hashes, a search always finds the same one.
+            // A hash may occur several times, but the search always finds the same index for it.
             present.set(Arrays.binarySearch(sorted, change & ~DELETED), (change & DELETED) == 0);
         }
     }

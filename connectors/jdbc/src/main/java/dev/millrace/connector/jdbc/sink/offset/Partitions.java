@@ -165,7 +165,7 @@ public final class Partitions {
     public Map<TopicPartition, Long> open(
             Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
-        if (keyLogs != null) { // Restarts notices a new topic only at a record, and a partition may stay empty.
+        if (keyLogs != null) { // Seal old topics' logs now: Restarts does so only at a record, and none may come.
             keyLogs.seal(log -> !log.topicId().isEmpty()
                     && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
         }
@@ -220,7 +220,7 @@ public final class Partitions {
                 .orElse(own);
     }
 
-    /** Returns the partitions from which an earlier topic of this name has written rows without a key. */
+    /** Returns the partitions from which an earlier topic of the same name has written rows without a key. */
     private static Stream<Map.Entry<TopicPartition, Stored>> withOldRows(
             String topic, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         return all.entrySet().stream().filter(each -> {

@@ -60,7 +60,7 @@ public final class Progress {
         /** The offset at which reading began, to go back to if the database has no stored offset. */
         long start = NONE;
 
-        /** The first dropped offset, until it is delivered again. */
+        /** The offset of the first dropped record, from which the worker must deliver again; else {@link #NONE}. */
         long resumeAt = NONE;
 
         /** The offsets after the last accepted record, and after the highest delivered one. */

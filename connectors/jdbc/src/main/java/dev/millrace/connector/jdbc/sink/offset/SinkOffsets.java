@@ -227,7 +227,7 @@ public final class SinkOffsets {
                 : null;
     }
 
-    /** Returns null unless the sink keeps track of its keys. */
+    /** Returns the logs of written keys; null unless the settings have the sink delete the rows of former topics. */
     public @Nullable KeyLogs keyLogs() {
         TableNotes.Store store = notesStore();
         return store != null && config.deletesFormerRows() ? new KeyLogs(database, store, connector) : null;
@@ -254,7 +254,7 @@ public final class SinkOffsets {
         return new ArrayList<>(all.subList(0, columns.size() - key().size()));
     }
 
-    /** Reads one of the {@link #OPTIONAL} columns from a row without the connector's name. */
+    /** Reads one of the {@link #OPTIONAL} columns from a result that omits the connector's column; null if the table lacks it. */
     private @Nullable String optional(ResultSet row, int index) throws SQLException {
         return REQUIRED.size() + index < columns.size() ? row.getString(REQUIRED.size() + index) : null;
     }

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A record needs a change of its table that earlier records would not fit. The caller writes those first. */
+/** A record needs its table altered in a way that earlier records would not fit. The caller must write those records first. */
 public final class AlterationException extends RuntimeException {
 
     /** The effect on the table's rows. */

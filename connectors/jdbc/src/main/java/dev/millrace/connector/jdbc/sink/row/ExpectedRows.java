@@ -80,7 +80,7 @@ public final class ExpectedRows {
         }
     }
 
-    /** Narrows the {@link #target} of a table to a key, and returns the table's name. */
+    /** Reduces the {@link #target} of a table to the columns of a key, and returns the table's name. */
     public String keysOf(TableName table, List<String> key) {
         String name = note(table);
         Written known = Objects.requireNonNull(written.get(name));

@@ -30,12 +30,12 @@ public final class Removals {
         return !key.isEmpty() && keys.contains(keyOf(row));
     }
 
-    /** Takes a row with the same values, and returns whether there was one. */
+    /** Removes a row with the same values from this set, and returns whether there was one. */
     public boolean takeEqual(TargetRow row) {
         return rows.take(row) && keys.take(keyOf(row));
     }
 
-    /** Takes a row with the same key, and returns whether there was one. */
+    /** Removes a row with the same key from this set, and returns whether there was one. */
     public boolean takeKey(TargetRow row) {
         return !key.isEmpty() && keys.take(keyOf(row));
     }

@@ -27,7 +27,7 @@ final class RowIds {
     private final RowRules rules;
     private final Tables tables;
 
-    /** The schemas of declared keys. One without fields means that the id stays the key. */
+    /** The schema of the declared key for each shape of record. A schema without fields means that the id stays the key. */
     private final ShapeCache<Schema> keys;
 
     RowIds(RowRules rules, Tables tables, Shapes shapes) {

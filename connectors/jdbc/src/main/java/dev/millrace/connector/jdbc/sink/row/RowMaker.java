@@ -87,7 +87,7 @@ public final class RowMaker {
     private final ShapeCache<Mapping> mappings;
     private final Set<List<Object>> warnings = new HashSet<>();
 
-    /** The answers of {@link #deletesNothing} by topic, until a table may have been created. */
+    /** Caches by topic whether its table is missing, for {@link #deletesNothing}. It is cleared whenever a table may have been created. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
 
     /** The last table of each topic. A table that moves to another schema keeps its topic; only its rows show the move, and tombstones must follow them. */
@@ -107,7 +107,7 @@ public final class RowMaker {
         this.mappings = new ShapeCache<>(rules, shapes, this::firstMapping);
     }
 
-    /** Takes the records that are converted next. They show which fields repeat the key of a new table. */
+    /** Sets the records that are converted next, since they show which fields repeat the key of a new table. */
     public void expect(List<SinkRecord> records) {
         shapes.keyColumns().expect(records);
         lacksTable.clear();

@@ -30,7 +30,7 @@ final class StoredForm {
     private final Map<String, String> answers = new HashMap<>();
     private int unchangedAnswers;
 
-    /** @param isOfSource whether the values come from a column of the same type and engine, so that all or none have this form already */
+    /** @param isOfSource whether the values come from a column of the same type and kind of database. Then either all have the stored form, or none */
     StoredForm(Database database, ColumnType type, boolean isOfSource) {
         this.database = database;
         this.dialect = database.dialect();

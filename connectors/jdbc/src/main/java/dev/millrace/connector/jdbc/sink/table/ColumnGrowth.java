@@ -116,7 +116,7 @@ public final class ColumnGrowth {
         return notes.all().filter(note -> note.name().equals(table)).count() > 1;
     }
 
-    /** Returns the end of a line about a value that does not fit, if the database has refused to widen its column. */
+    /** Returns the end of the message about a value that does not fit: the database's reason if it has refused to widen the column, else "". */
     public String obstacle(TableName table, TableColumn column) {
         String refusal = refusals.get(List.of(table, column.name()));
         return refusal == null ? "" : ", and can't be widened (" + refusal + ")";
@@ -246,7 +246,7 @@ public final class ColumnGrowth {
             wider = types.of(column.type(), need.field(), keys, value);
         }
         if (wider != null && widen(table, column, wider, ofSource)) {
-            // A step that starts over brings the rows of the former type again.
+            // Remember the former type, since a step that starts over brings its rows again.
             passedTypes.add(List.of(table, column.name(), made.sourceType()));
             return true;
         }

@@ -20,7 +20,7 @@ public final class KeyIndexes {
 
     private static final String PREFIX = "millrace_key_";
 
-    /** MySQL's limit. */
+    /** MySQL's limit for the columns of an index. */
     private static final int COLUMNS_MAX = 16;
 
     private final Statements statements;

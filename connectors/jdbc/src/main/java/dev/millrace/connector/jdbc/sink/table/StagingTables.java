@@ -153,7 +153,7 @@ public final class StagingTables {
                         .await();
             } else if (archives) {
                 open.put(table, new Rebuild(rebuild.note(), Long.MAX_VALUE, null));
-                database.defineAll(archive(table, rebuild.causeToArchive())); // The step starts over.
+                database.defineAll(archive(table, rebuild.causeToArchive())); // This commits, so the step starts over.
             }
         });
         List<Refill> refills = new ArrayList<>();

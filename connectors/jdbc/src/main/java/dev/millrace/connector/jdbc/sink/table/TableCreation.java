@@ -103,7 +103,7 @@ final class TableCreation {
         return types;
     }
 
-    /** Returns whether the table has the name that it has in its source, so that its sequences can have theirs. */
+    /** Returns whether the table has the same name and schema as in its source, so that its sequences and its key can keep their names too. */
     private boolean keepsNames() {
         return own
                 && defined.table().name().equals(table.name().table())
@@ -236,7 +236,7 @@ final class TableCreation {
         for (Constraint each : defined.table().constraints()) {
             Constraint.Kind kind = each.kind();
             if (isTheKey(each)) {
-                if (each.sql().contains(" DEFERRABLE")) { // An upsert can't use such a key.
+                if (each.sql().contains(" DEFERRABLE")) { // An upsert can't use a deferrable key.
                     omitted.add(new Omitted("deferral of primary key", each.name()));
                 }
                 continue;

@@ -99,7 +99,7 @@ public final class TablePlaces {
         if (defined == null || note == null || note.made() == null || !rules.separatesKeys()) {
             return null;
         }
-        // A task may have died after the move.
+        // The note's table is missing if a task has died between the move and the note.
         boolean moves = isMirrored
                 && note.isOfNamesake(defined.table())
                 && (statements.find(placed) == null || statements.find(note.name()) == null);
@@ -107,7 +107,7 @@ public final class TablePlaces {
             return null;
         }
         return () -> {
-            // If the database refuses a statement, the table goes on under its name.
+            // If the database refuses, the table keeps its old name.
             String schema = placed.parts().size() > 1 ? placed.parts().get(0) : engine.usualSchema();
             if (!moves) {
                 statements.attempt(

@@ -112,7 +112,7 @@ final class JdbcFormerRows implements FormerRows {
         }
         KeySet missing = target.query(this::liveKeys);
         target.readKeys(origin, row -> missing.remove(hash(row)));
-        // The tasks may have deleted rows during the reading.
+        // A missing key is fine if a task has deleted its row during the scan.
         return missing.stream().noneMatch(target.query(this::liveKeys)::contains);
     }
 

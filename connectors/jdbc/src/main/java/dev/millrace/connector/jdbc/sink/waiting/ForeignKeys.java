@@ -101,7 +101,7 @@ public final class ForeignKeys {
                 .values()) {
             for (int from = 0; from < alike.size(); from += LINKS_PER_QUERY) {
                 List<Link> some = alike.subList(from, Math.min(alike.size(), from + LINKS_PER_QUERY));
-                // The user may lack the right to read the table, or a value may be wrong. Attempts then find the rows.
+                // If the query is refused, as without the right to read, the writes will find the blocked rows.
                 database.unlessRefused(() -> ask(some)).ifPresent(unmet::addAll);
             }
         }

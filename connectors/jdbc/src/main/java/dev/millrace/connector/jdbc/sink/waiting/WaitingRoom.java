@@ -52,8 +52,8 @@ final class WaitingRoom {
     }
 
     /**
-     * Returns whether a partition has more than its part of the memory. Each gets a part even when others have used up the
-     * limit, since it may bring the parents of their rows.
+     * Returns whether a partition has more than its share of the memory. Each keeps a share even when others have used up the limit, since its records may be the
+     * parents of their rows.
      */
     boolean exceeds(WaitingPartition partition, long bytesMax) {
         return partition.bytes > partOf(bytesMax);

@@ -20,7 +20,7 @@ public final class WaitingRow {
     }
 
     enum State {
-        /** Untried, or behind an earlier change of its row. */
+        /** Not tried yet, or waiting behind an earlier change of the same row. */
         QUEUED,
         /** A foreign key holds it back. */
         BLOCKED,

@@ -117,7 +117,7 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Runs work while no task writes this task's rows. */
+    /** Runs work under the room's lock, so that no other task writes this task's waiting rows meanwhile. */
     public void whileUnchanged(Runnable work) {
         if (own.isEmpty()) {
             work.run();

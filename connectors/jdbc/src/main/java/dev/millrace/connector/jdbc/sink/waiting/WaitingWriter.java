@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The transactions for waiting rows, in which deferrable keys are checked at the end. */
+/** Runs the transactions that write waiting rows. Deferrable keys are checked only at their end. */
 public interface WaitingWriter {
 
     enum Outcome {

@@ -129,7 +129,7 @@ final class WriteOrder {
         }
     }
 
-    /** Leaves out a row, and all that need it. */
+    /** Leaves a row out of the order, with all rows that depend on it. */
     private void leaveOut(Node first) {
         Deque<Node> left = new ArrayDeque<>(List.of(first));
         for (Node node = left.poll(); node != null; node = left.poll()) {

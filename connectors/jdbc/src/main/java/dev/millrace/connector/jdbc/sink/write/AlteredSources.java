@@ -94,7 +94,7 @@ final class AlteredSources {
         return changes.containsKey(topic);
     }
 
-    /** Returns the number of changes for which the step has started over. */
+    /** Returns how many of the step's restarts were for changes of its sources. */
     int followed() {
         return followed;
     }

@@ -53,7 +53,7 @@ final class CascadeGuard {
         }
     }
 
-    /** Returns whether a source's changes have a delete that {@link #checkPart} must see. */
+    /** Returns whether a mirror's items have a delete that may cascade, so that {@link #checkPart} must see them. */
     boolean needsCheck(List<Item> items) {
         return Item.rows(items).stream()
                 .anyMatch(row -> net.isMirrored(row.target().table()) && mayCascade(row));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** A step that the sink has made of a single batch. It has all its records in memory, so it needs no worker to start over. */
+/** A step that the sink makes of a single batch. All its records are in memory, so it can start over without the worker's help. */
 final class HeldStep implements SinkStep {
 
     /** The offset of the last record of each key. */

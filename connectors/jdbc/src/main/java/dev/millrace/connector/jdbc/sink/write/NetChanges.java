@@ -170,7 +170,7 @@ final class NetChanges {
     }
 
     /** Returns whether only the last row of each key counts: all are upserts of the same columns, or deletes by the same key. False without rows. */
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     private static boolean replaceEachOther(List<SinkRow> rows) {
         Target upserted = null;
         Target deleted = null;

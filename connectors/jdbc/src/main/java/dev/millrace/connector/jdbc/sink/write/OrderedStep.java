@@ -247,7 +247,7 @@ final class OrderedStep {
                 choice.row().target().table() + " " + choice.row().target().names()));
         writeInterim(choices);
         if (isLastTry() && !withDuplicates.isEmpty()) {
-            // Only a delete frees a value that a foreign key refers to. It must precede the new children of that value.
+            // A value that a foreign key refers to can't be changed, so delete its row early if it has no children.
             for (SinkRow row : deletes) {
                 if (!parts.cascades().reachesOtherRows(row)) {
                     needsAllRows |= attempt(bySpelling(List.of(row))) == null;

@@ -90,7 +90,7 @@ public final class RowPreparer {
         try {
             for (SinkRecord record : records) {
                 items.add(itemOf(record, isAtPosition));
-                // The first row has prepared the table for all.
+                // The first row has prepared the table, so the whole block can be converted at once.
                 if (items.size() == 1
                         && items.getFirst().row() != null
                         && records instanceof ColumnarSinkRecords columns

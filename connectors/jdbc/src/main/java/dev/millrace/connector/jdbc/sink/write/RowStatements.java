@@ -168,7 +168,7 @@ final class RowStatements {
         }
     }
 
-    /** Returns whether each delete has found its row. Only a {@link BulkWriter.Keyless} gets more than one row. */
+    /** Deletes rows by all their values, and returns whether each was found. Only a {@link BulkWriter.Keyless} gets more than one row at a time. */
     private boolean deleteByValues(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         return (first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless)
@@ -227,7 +227,7 @@ final class RowStatements {
         return failed;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     private boolean isSameStatement(SinkRow first, SinkRow row) {
         if (!first.deletesByValues()) {
             // Targets are compared with equals too, since each interim row has its own instance.
@@ -236,7 +236,7 @@ final class RowStatements {
                     && (row.target() == first.target()
                             || (areWhole && row.target().equals(first.target())));
         }
-        // A Keyless writer runs its inserts before its deletes, so it gets no insert that a key could refuse.
+        // A Keyless writer runs inserts before deletes, so only inserts without a key may join them.
         boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
         return mayJoin
                 && bulk instanceof BulkWriter.Keyless
@@ -262,7 +262,7 @@ final class RowStatements {
             case INSERT, UPSERT -> {
                 boolean inserts = first.action() == SinkRow.Action.INSERT;
                 String sql = inserts ? dialect.insertRow(target.table(), columns) : upsert(target);
-                // An upsert that has nothing to update leaves a present row alone.
+                // A count of 0 is no sign of a trigger if an upsert had no columns to update.
                 if (!statements.batch(sql, all, rows)
                         && (inserts || !target.otherColumns().stream().allMatch(TableColumn::identity))) {
                     ignoring.putIfAbsent(target.table(), false);

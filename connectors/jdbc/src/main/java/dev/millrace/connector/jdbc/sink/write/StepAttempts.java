@@ -65,7 +65,7 @@ public final class StepAttempts {
         return !(step instanceof HeldStep);
     }
 
-    /** Takes a batch, and returns whether its step is committed. After an exception, the step is rolled back. */
+    /** Writes a batch of a step, and returns whether the step is committed. After an exception, the step is rolled back. */
     public boolean write(SinkStep given, List<SinkRecord> batch, Set<String> completed) {
         if (!given.equals(step)) {
             begin(given, completed);
@@ -110,7 +110,7 @@ public final class StepAttempts {
         parts.transactions().setNetted(ordered != null);
     }
 
-    /** Takes a batch of the first attempt, and returns whether it was the last. */
+    /** Streams a batch of the first attempt to the writer, and returns whether it was the step's last. */
     private boolean stream(SinkStep current, List<SinkRecord> batch) {
         if (writer.isEmpty() && isAtPosition()) {
             beforeFirstRows(current, batch);

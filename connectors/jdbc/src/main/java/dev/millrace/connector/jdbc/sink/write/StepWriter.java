@@ -126,7 +126,7 @@ public final class StepWriter {
         runningBytes = taken.heapBytes();
         HELD_BYTES.addAndGet(runningBytes);
         if (runningBytes > heldBytesMax) {
-            await(); // A mirror's large transaction leaves no memory for the next one.
+            await(); // A buffer this large leaves no memory to gather the next one.
         }
     }
 

@@ -79,7 +79,7 @@ final class WriteBuffer {
         return model != null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     boolean staysColumnarWith(WriteBuffer next) {
         return model != null
                 && (next.isEmpty()

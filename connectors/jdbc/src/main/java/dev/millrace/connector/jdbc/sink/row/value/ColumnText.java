@@ -26,7 +26,7 @@ public final class ColumnText {
 
     private ColumnText() {}
 
-    /** Writes one of the driver's values, or the database's text of a value. */
+    /** Returns the canonical text of a value, which is the driver's object or the database's text for it. */
     public static String of(Dialect dialect, ColumnType type, Object value) {
         try {
             if (dialect.mixesTypes()) {
@@ -51,7 +51,7 @@ public final class ColumnText {
                 default -> type.isTemporal() ? time(value) : SqlText.canonical(value);
             };
         } catch (ValueException | NumberFormatException e) {
-            return text(value); // Such as a zero date, which has only this form.
+            return text(value); // A value such as a zero date has no other form.
         }
     }
 

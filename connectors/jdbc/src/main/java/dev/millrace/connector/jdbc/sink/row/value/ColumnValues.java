@@ -43,7 +43,7 @@ public final class ColumnValues {
     private static final Pattern EXPONENT = Pattern.compile("\\d+[eE]\\d+");
     private static final Pattern POSITION = Pattern.compile("\\s*\\+?\\d+\\s*");
 
-    /** Unlike a JSON list, the text of a PostgreSQL array that does not begin at 1 starts with its bounds. */
+    /** Matches the start of a JSON list, but not of a PostgreSQL array with explicit bounds, such as {@code [0:1]={1,2}}. */
     private static final Pattern JSON_LIST = Pattern.compile("\\s*\\[(?!-?\\d+:)");
 
     /**
@@ -325,7 +325,7 @@ public final class ColumnValues {
         return bytes;
     }
 
-    /** Takes the digits of bits, a number, or bytes with the highest first. Returns the digits. */
+    /** Converts a text of 0 and 1, a number, or big-endian bytes to the digits for a column of bits. */
     private static String bits(ColumnType column, Object value) throws ValueException {
         BigInteger number;
         if (value instanceof String text && BITS.matcher(text).matches()) {
