@@ -169,7 +169,7 @@ public final class JdbcSinkConfig {
                 this::reads);
     }
 
-    /** Returns whether the sink subscribes to a topic. Without {@code topics} or {@code topics.regex}, any topic may be one of the sink's. */
+    /** Returns whether the sink subscribes to a topic. If its settings have neither a list nor a pattern of topics, any topic may be one of the sink's. */
     private boolean reads(String topic) {
         String regex = Objects.toString(settings.originals().get(SinkTask.TOPICS_REGEX_CONFIG), "")
                 .strip();
