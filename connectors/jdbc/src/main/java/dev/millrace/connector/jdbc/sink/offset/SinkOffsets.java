@@ -56,7 +56,7 @@ public final class SinkOffsets {
     /**
      * The state of a partition in the database.
      *
-     * @param stored offset null when nothing of it has been written
+     * @param offset null when nothing of the partition has been written
      * @param waiting the offsets before the stored offset whose records are not written
      * @param otherTable the table that has the records before the stored offset, if the settings name another
      */

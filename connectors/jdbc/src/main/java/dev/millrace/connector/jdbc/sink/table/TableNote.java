@@ -37,8 +37,8 @@ public record TableNote(
     /**
      * The parts that the sink has made.
      *
-     * @param id see {@link Engine#tableId}
-     * @param types user types, each by its {@link Engine#typeName} or its identifier
+     * @param id see {@code Engine.tableId}
+     * @param types user types, each by its {@code Engine.typeName} or its identifier
      * @param storeId the id that the table of offsets had at that time; empty if it is not known
      */
     public record Made(String id, List<MadeColumn> columns, List<String> types, String storeId) {
