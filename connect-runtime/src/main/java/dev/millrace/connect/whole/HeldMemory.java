@@ -9,7 +9,7 @@ public final class HeldMemory {
 
     public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
 
-    /** With less than a few batches, a load could not begin before its end is known. */
+    /** The least read-ahead of a sink. With less than a few batches, it could not begin to write a large load before the load's end is known. */
     private static final long AHEAD_BYTES_MIN = 4 * WholeTransactions.BATCH_BYTES;
 
     private final long bytesMax;
@@ -29,19 +29,19 @@ public final class HeldMemory {
         sinks.addAndGet(difference);
     }
 
-    /** A small group stays whole while the large ones of other sinks fill the memory. */
-    boolean refuses(long groupBytes) {
-        return used.get() > bytesMax && groupBytes > bytesMax / 16;
+    /** Returns whether a source batch must be split for lack of memory. A small one stays whole, even while other sinks fill the memory. */
+    boolean refuses(long sourceBatchBytes) {
+        return used.get() > bytesMax && sourceBatchBytes > bytesMax / 16;
     }
 
-    /** Returns how far one sink reads ahead. These records are not converted yet, and take a quarter of their estimate. */
+    /** Returns the most bytes that one sink reads ahead. Those records are not converted yet, so they really take a quarter of their estimated size. */
     long aheadBytesMax() {
         return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, sinks.get())));
     }
 
-    /** Returns how many bytes each of these lanes may read ahead. */
-    long shareOf(Collection<Lane> all) {
-        long busy = all.stream().filter(lane -> !lane.runs.isEmpty()).count();
+    /** Returns how many bytes each of these buffers may read ahead. */
+    long shareOf(Collection<PartitionBuffer> all) {
+        long busy = all.stream().filter(buffer -> !buffer.runs.isEmpty()).count();
         return aheadBytesMax() / Math.max(1, busy);
     }
 }

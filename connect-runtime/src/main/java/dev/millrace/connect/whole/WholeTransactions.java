@@ -1,8 +1,8 @@
 package dev.millrace.connect.whole;
 
 import dev.millrace.connect.mirror.PartitionReader;
-import dev.millrace.connect.whole.Lane.Ends;
-import dev.millrace.connect.whole.Lane.Run;
+import dev.millrace.connect.whole.PartitionBuffer.Ends;
+import dev.millrace.connect.whole.PartitionBuffer.Run;
 import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which consumed records a sink gets next, so that each batch has whole {@link Group}s, in the order of their numbers.
- * It does so for the topics without positions; {@link SinkSteps} leads the others.
+ * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}es, in the order of their numbers. It does so for the topics
+ * without positions; {@link SinkSteps} leads the others.
  *
- * <p>A consumer sees a group's first record only after all of them are written. They thus lie below the high watermarks that are
- * looked up afterwards. The group is whole when each partition has reached its watermark or shows another group. Only held records
- * decide, so a rewind or a number that goes back needs no care.
+ * <p>A consumer sees the first record of a source batch only after all its records are written. So they all lie below the high watermarks that are looked up
+ * afterwards. A source batch is whole when each partition has reached its watermark or shows another source batch. Only buffered records decide this, so a seek
+ * or a number that goes back needs no special care.
  *
- * <p>A partition that is far ahead is parked: the consumer moves to its end, and comes back later. With a pause, the consumer would keep
- * a whole fetch for each partition. Task's thread only.
+ * <p>A partition that is far ahead is parked: the consumer seeks to its end, and comes back later. With a pause, the consumer would keep a whole fetch for each
+ * partition. Task's thread only.
  */
 public final class WholeTransactions {
 
@@ -50,7 +50,7 @@ public final class WholeTransactions {
             return records;
         }
 
-        /** Returns whether the connector has paused a partition. No group waits for it. */
+        /** Returns whether the connector has paused a partition. No source batch waits for it. */
         boolean isPaused(TopicPartition partition);
 
         /** Returns null if the brokers don't answer. */
@@ -60,20 +60,20 @@ public final class WholeTransactions {
 
     private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
 
-    /** A batch of this size gets no further group. */
+    /** Once a batch has this size, no further source batch is added to it. */
     static final long BATCH_BYTES = 2_000_000;
 
-    /** The next poll may read this many offsets: 500 records, each with a commit marker. */
+    /** The most offsets that one poll covers: 500 records, each followed by a commit marker. */
     private static final int POLL_OFFSETS = 1_000;
 
     private final Input input;
     private final HeldMemory memory;
     private final Corrections corrections;
-    private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
-    private final SteppedLanes stepped;
+    private final Map<TopicPartition, PartitionBuffer> buffers = new LinkedHashMap<>();
+    private final SteppedBuffers stepped;
 
-    /** The last group of each mirror that was too large. */
-    private final Map<String, Group> inParts = new HashMap<>();
+    /** For each mirror, the last source batch that was too large for the memory, and is delivered in parts. */
+    private final Map<String, SourceBatch> inParts = new HashMap<>();
 
     private final Set<String> topics = new HashSet<>();
 
@@ -83,21 +83,21 @@ public final class WholeTransactions {
     private boolean hasPartitions;
     private boolean holding;
 
-    /** Keeps the task from spinning while a group waits for an open transaction. */
+    /** Limits {@link #keepFetchesShort}, so that the task does not spin while a source batch waits for an open transaction. */
     private int readsAheadLeft;
 
-    private long step;
-    private long askedStep;
+    private long turn;
+    private long askedTurn;
     private @Nullable Ends ends;
 
     public WholeTransactions(Input input, HeldMemory memory) {
         this.input = input;
         this.memory = memory;
         this.corrections = new Corrections(input);
-        this.stepped = new SteppedLanes(input, memory, corrections, topics::add);
+        this.stepped = new SteppedBuffers(input, memory, corrections, topics::add);
     }
 
-    SteppedLanes stepped() {
+    SteppedBuffers stepped() {
         return stepped;
     }
 
@@ -105,21 +105,21 @@ public final class WholeTransactions {
         return corrections;
     }
 
-    /** Notes a row that the target has refused. Returns whether it is a mirror's, whose correction may come. */
+    /** Starts the search for a later version of a row that the target has refused. Returns false if none can help, as for a row that no mirror wrote. */
     public boolean awaitCorrection(TopicPartition partition, long offset) {
-        Lane lane = lanes.get(partition);
-        return (lane == null ? stepped.get(partition) != null : lane.mirror != null)
+        PartitionBuffer buffer = buffers.get(partition);
+        return (buffer == null ? stepped.get(partition) != null : buffer.mirror != null)
                 && corrections.await(partition, offset);
     }
 
     public void onAssigned(Collection<TopicPartition> partitions) {
-        partitions.forEach(partition -> lanes.put(partition, new Lane(partition)));
-        lanes.values().forEach(lane -> lane.runs.forEach(run -> run.ends = null));
+        partitions.forEach(partition -> buffers.put(partition, new PartitionBuffer(partition)));
+        buffers.values().forEach(buffer -> buffer.runs.forEach(run -> run.ends = null));
         countAsSink();
     }
 
     public void onRevoked(Collection<TopicPartition> partitions) {
-        partitions.forEach(lanes::remove);
+        partitions.forEach(buffers::remove);
         partitions.forEach(stepped.partitions()::remove);
         corrections.onRevoked(partitions);
         reserve(0);
@@ -128,7 +128,7 @@ public final class WholeTransactions {
 
     private void countAsSink() {
         boolean hadPartitions = hasPartitions;
-        hasPartitions = !lanes.isEmpty() || !stepped.partitions().isEmpty();
+        hasPartitions = !buffers.isEmpty() || !stepped.partitions().isEmpty();
         if (hasPartitions != hadPartitions) {
             memory.addSinks(hasPartitions ? 1 : -1);
         }
@@ -136,13 +136,13 @@ public final class WholeTransactions {
 
     /** Drops the records of a partition in which the task has moved the consumer. */
     public void onSeek(TopicPartition partition) {
-        lanes.replace(partition, new Lane(partition));
+        buffers.replace(partition, new PartitionBuffer(partition));
         stepped.onSeek(partition);
     }
 
-    /** Moves the lanes whose topics have got or lost their positions, and returns the topics that have some. */
-    Set<String> sortLanes(Predicate<String> isStepped) {
-        holding |= stepped.exchange(lanes, isStepped);
+    /** Moves the buffers of topics that have gained or lost their positions to or from {@link #stepped}. Returns the stepped topics. */
+    Set<String> sortBuffers(Predicate<String> isStepped) {
+        holding |= stepped.exchange(buffers, isStepped);
         return steppedTopics();
     }
 
@@ -151,19 +151,19 @@ public final class WholeTransactions {
     }
 
     Set<TopicPartition> plainPartitions() {
-        return lanes.keySet();
+        return buffers.keySet();
     }
 
     /** Returns the ends of the plain partitions; none if the brokers don't answer. */
     Map<TopicPartition, Long> plainEnds() {
-        return Objects.requireNonNullElse(lanes.isEmpty() ? null : input.highWatermarks(lanes.keySet()), Map.of());
+        return Objects.requireNonNullElse(buffers.isEmpty() ? null : input.highWatermarks(buffers.keySet()), Map.of());
     }
 
     boolean isBefore(Map<TopicPartition, Long> plainEnds) {
-        return lanes.values().stream().anyMatch(lane -> lane.position(input) < lane.endIn(plainEnds));
+        return buffers.values().stream().anyMatch(buffer -> buffer.position(input) < buffer.endIn(plainEnds));
     }
 
-    /** Moves the consumer back to a partition's held records, and drops them. Returns whether there were any. */
+    /** Moves the consumer back to a partition's first buffered record, and empties its buffer. Returns whether it had any records. */
     public boolean unread(TopicPartition partition) {
         long first = firstHeld(partition);
         if (first >= 0) {
@@ -173,7 +173,7 @@ public final class WholeTransactions {
         return first >= 0;
     }
 
-    /** Moves the consumer back to the records of a poll that nothing has taken. */
+    /** Moves the consumer back to the first records of a poll, so that the next poll returns them again. */
     public void unread(ConsumerRecords<byte[], byte[]> polled) {
         polled.partitions()
                 .forEach(each -> input.seek(each, polled.records(each).get(0).offset()));
@@ -181,42 +181,42 @@ public final class WholeTransactions {
 
     /** Returns the first offset that is read and not released; negative if there is none. */
     public long firstHeld(TopicPartition partition) {
-        Lane lane = lanes.getOrDefault(partition, stepped.get(partition));
-        return lane == null ? Lane.NONE : lane.firstOffset();
+        PartitionBuffer buffer = buffers.getOrDefault(partition, stepped.get(partition));
+        return buffer == null ? PartitionBuffer.NONE : buffer.firstOffset();
     }
 
-    /** Returns a view of the topics that have had a mirror's changes. */
+    /** Returns a live view of the topics in which a mirror's source batches have been seen. */
     public Set<String> topics() {
         return Collections.unmodifiableSet(topics);
     }
 
     long heldBytes() {
-        return lanes.values().stream().mapToLong(lane -> lane.bytes).sum();
+        return buffers.values().stream().mapToLong(buffer -> buffer.bytes).sum();
     }
 
     public boolean isHolding() {
         return holding || stepped.isHolding();
     }
 
-    /** Returns whether the last batch was full. The next step must then come without a poll. */
+    /** Returns whether the last batch was full, so that {@link #next} must be called again without a poll. */
     public boolean hasMore() {
         return holding && batchBytes >= BATCH_BYTES;
     }
 
     /** Takes the records of a poll, and returns the next batch. */
-    public ConsumerRecords<byte[], byte[]> step(ConsumerRecords<byte[], byte[]> polled) {
-        step++;
+    public ConsumerRecords<byte[], byte[]> next(ConsumerRecords<byte[], byte[]> polled) {
+        turn++;
         batchBytes = 0;
         polled.partitions().forEach(partition -> add(partition, polled.records(partition)));
         if (holding) {
-            lanes.keySet().stream().filter(input::isPaused).toList().forEach(this::unread);
+            buffers.keySet().stream().filter(input::isPaused).toList().forEach(this::unread);
             while (batchBytes < BATCH_BYTES && releaseNext()) {
-                readsAheadLeft = 2 * lanes.size();
+                readsAheadLeft = 2 * buffers.size();
             }
             if (!hasMore()) {
                 steer();
             }
-            holding = lanes.values().stream().anyMatch(lane -> lane.firstOffset() >= 0);
+            holding = buffers.values().stream().anyMatch(buffer -> buffer.firstOffset() >= 0);
         } else {
             reserve(0);
         }
@@ -226,54 +226,54 @@ public final class WholeTransactions {
     }
 
     private void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
-        Lane lane = lanes.computeIfAbsent(partition, Lane::new);
-        if (lane.isParked()) {
+        PartitionBuffer buffer = buffers.computeIfAbsent(partition, PartitionBuffer::new);
+        if (buffer.isParked()) {
             return;
         }
-        lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
-        lane.arrivalStep = step;
-        if (lane.runs.isEmpty() && !Group.hasNumbers(input.unwrap(partition, records))) {
+        buffer.mirror = SourceBatch.mirrorOf(records.get(records.size() - 1));
+        buffer.arrivalTurn = turn;
+        if (buffer.runs.isEmpty() && !SourceBatch.hasNumbers(input.unwrap(partition, records))) {
             batch.put(partition, records);
         } else {
-            records.forEach(record -> lane.add(record, corrections));
-            if (lane.mirror != null) {
+            records.forEach(record -> buffer.add(record, corrections));
+            if (buffer.mirror != null) {
                 topics.add(partition.topic());
             }
             holding = true;
         }
     }
 
-    /** Returns whether it has released records. */
+    /** Adds the next records that are ready to the batch. Returns false if none are ready. */
     private boolean releaseNext() {
         if (release(null, BATCH_BYTES)) {
             return true;
         }
-        Collection<Group> next = nextGroups();
+        Collection<SourceBatch> next = nextSourceBatches();
         reserve(batchBytes + next.stream().mapToLong(this::bytesOf).sum());
-        for (Group group : next) {
-            if (group.equals(inParts.get(group.mirror()))) {
-                return release(group, BATCH_BYTES);
+        for (SourceBatch sourceBatch : next) {
+            if (sourceBatch.equals(inParts.get(sourceBatch.mirror()))) {
+                return release(sourceBatch, BATCH_BYTES);
             }
-            if (isWhole(group)) {
-                return release(group, Long.MAX_VALUE);
+            if (isWhole(sourceBatch)) {
+                return release(sourceBatch, Long.MAX_VALUE);
             }
-            if (batchBytes == 0 && memory.refuses(bytesOf(group))) {
+            if (batchBytes == 0 && memory.refuses(bytesOf(sourceBatch))) {
                 LOG.warn(
                         "A transaction of {} is too large for the memory, so readers of the target see it arrive in parts; raise MILLRACE_HEAP if they must not.",
-                        group.mirror());
-                inParts.put(group.mirror(), group);
+                        sourceBatch.mirror());
+                inParts.put(sourceBatch.mirror(), sourceBatch);
                 return true;
             }
         }
         return false;
     }
 
-    private boolean release(@Nullable Group group, long batchBytesMax) {
+    private boolean release(@Nullable SourceBatch sourceBatch, long batchBytesMax) {
         long before = batchBytes;
-        for (Lane lane : lanes.values()) {
-            if (lane.startsWith(group) && batchBytes < batchBytesMax) {
-                batchBytes += lane.release(
-                        batch.computeIfAbsent(lane.partition, absent -> new ArrayList<>()),
+        for (PartitionBuffer buffer : buffers.values()) {
+            if (buffer.startsWith(sourceBatch) && batchBytes < batchBytesMax) {
+                batchBytes += buffer.release(
+                        batch.computeIfAbsent(buffer.partition, absent -> new ArrayList<>()),
                         batchBytesMax - batchBytes,
                         Long.MAX_VALUE);
             }
@@ -281,27 +281,30 @@ public final class WholeTransactions {
         return batchBytes > before;
     }
 
-    /** Returns the lowest group of each mirror among those that are first in a lane. */
-    private Collection<Group> nextGroups() {
-        Map<String, Group> next = new LinkedHashMap<>();
-        for (Lane lane : lanes.values()) {
-            Group group = lane.runs.isEmpty() ? null : lane.runs.getFirst().group;
-            if (group != null) {
-                next.merge(group.mirror(), group, (one, other) -> one.number() <= other.number() ? one : other);
+    /** Returns the lowest source batch of each mirror among those that are first in a buffer. */
+    private Collection<SourceBatch> nextSourceBatches() {
+        Map<String, SourceBatch> next = new LinkedHashMap<>();
+        for (PartitionBuffer buffer : buffers.values()) {
+            SourceBatch sourceBatch = buffer.runs.isEmpty() ? null : buffer.runs.getFirst().sourceBatch;
+            if (sourceBatch != null) {
+                next.merge(
+                        sourceBatch.mirror(),
+                        sourceBatch,
+                        (one, other) -> one.number() <= other.number() ? one : other);
             }
         }
         return next.values();
     }
 
-    private List<Run> runsOf(Group group) {
-        return lanes.values().stream()
-                .filter(lane -> lane.startsWith(group))
-                .map(lane -> lane.runs.getFirst())
+    private List<Run> runsOf(SourceBatch sourceBatch) {
+        return buffers.values().stream()
+                .filter(buffer -> buffer.startsWith(sourceBatch))
+                .map(buffer -> buffer.runs.getFirst())
                 .toList();
     }
 
-    private long bytesOf(Group group) {
-        return runsOf(group).stream().mapToLong(run -> run.bytes).sum();
+    private long bytesOf(SourceBatch sourceBatch) {
+        return runsOf(sourceBatch).stream().mapToLong(run -> run.bytes).sum();
     }
 
     private void reserve(long bytes) {
@@ -309,74 +312,78 @@ public final class WholeTransactions {
         reservedBytes = bytes;
     }
 
-    private boolean isWhole(Group group) {
-        Ends limits = runsOf(group).stream()
+    private boolean isWhole(SourceBatch sourceBatch) {
+        Ends limits = runsOf(sourceBatch).stream()
                 .map(run -> run.ends)
                 .filter(Objects::nonNull)
-                .min(Comparator.comparingLong(Ends::step))
+                .min(Comparator.comparingLong(Ends::turn))
                 .orElseGet(this::currentEnds);
         return limits != null
-                && lanes.values().stream()
-                        .noneMatch(lane -> mayContinue(lane, group, limits) && lane.position(input) < limits.of(lane));
+                && buffers.values().stream()
+                        .noneMatch(buffer ->
+                                mayContinue(buffer, sourceBatch, limits) && buffer.position(input) < limits.of(buffer));
     }
 
-    private boolean mayContinue(Lane lane, Group group, Ends limits) {
-        if (!lane.runs.isEmpty()) {
-            return lane.runs.size() == 1 && lane.startsWith(group);
+    private boolean mayContinue(PartitionBuffer buffer, SourceBatch sourceBatch, Ends limits) {
+        if (!buffer.runs.isEmpty()) {
+            return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
-        // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
-        return !input.isPaused(lane.partition)
-                && (lane.mirror == null ? lane.arrivalStep < limits.step() : lane.mirror.equals(group.mirror()));
+        // A plain copy can become a mirror, so only a recent record proves that a topic is not the mirror's.
+        return !input.isPaused(buffer.partition)
+                && (buffer.mirror == null
+                        ? buffer.arrivalTurn < limits.turn()
+                        : buffer.mirror.equals(sourceBatch.mirror()));
     }
 
-    /** Asks the brokers at most once in a step. */
+    /** Returns the high watermarks, or null if the brokers don't answer. It asks them at most once in a turn of the task's loop. */
     private @Nullable Ends currentEnds() {
-        if (askedStep != step) {
-            askedStep = step;
-            Map<TopicPartition, Long> offsets = input.highWatermarks(lanes.keySet());
-            ends = offsets == null ? null : new Ends(step, offsets);
-            for (Lane lane : lanes.values()) {
-                lane.runs.forEach(run -> run.ends = run.ends == null ? ends : run.ends);
+        if (askedTurn != turn) {
+            askedTurn = turn;
+            Map<TopicPartition, Long> offsets = input.highWatermarks(buffers.keySet());
+            ends = offsets == null ? null : new Ends(turn, offsets);
+            for (PartitionBuffer buffer : buffers.values()) {
+                buffer.runs.forEach(run -> run.ends = run.ends == null ? ends : run.ends);
             }
         }
         return ends;
     }
 
-    /** Parks the lanes that are far ahead, and reads on in those that the next groups need. */
+    /** Parks the buffers that are far ahead, and reads on in those that the next source batches need. */
     private void steer() {
-        Collection<Group> next = nextGroups();
-        long share = memory.shareOf(lanes.values());
-        for (Lane lane : lanes.values()) {
-            Run first = lane.runs.peekFirst();
-            long needed = first != null && next.contains(first.group) ? first.bytes : 0;
-            long ahead = lane.bytes - needed;
+        Collection<SourceBatch> next = nextSourceBatches();
+        long share = memory.shareOf(buffers.values());
+        for (PartitionBuffer buffer : buffers.values()) {
+            Run first = buffer.runs.peekFirst();
+            long needed = first != null && next.contains(first.sourceBatch) ? first.bytes : 0;
+            long ahead = buffer.bytes - needed;
             if (ahead == 0) {
-                lane.resume(input);
-            } else if (ahead > (lane.arrivalStep == step ? share : 2 * share)) {
-                Ends current = lane.isParked() ? null : currentEnds();
-                lane.park(needed + share * 3 / 2);
+                buffer.resume(input);
+            } else if (ahead > (buffer.arrivalTurn == turn ? share : 2 * share)) {
+                Ends current = buffer.isParked() ? null : currentEnds();
+                buffer.park(needed + share * 3 / 2);
                 if (current != null) {
-                    input.seek(lane.partition, current.of(lane));
+                    input.seek(buffer.partition, current.of(buffer));
                 }
             }
         }
         keepFetchesShort();
     }
 
-    /** A consumer fetches in advance. If all partitions are at their ends then, parked ones must wait for that fetch to time out. */
+    /** Resumes a parked partition when all others are almost read. The consumer would otherwise send an empty fetch, and wait for its timeout. */
     private void keepFetchesShort() {
         Ends known = ends;
         if (known == null) {
             return;
         }
-        Lane parked = lanes.values().stream()
-                .filter(Lane::isParked)
-                .max(Comparator.comparingLong(lane -> known.of(lane) - lane.parkedAt))
+        PartitionBuffer parked = buffers.values().stream()
+                .filter(PartitionBuffer::isParked)
+                .max(Comparator.comparingLong(buffer -> known.of(buffer) - buffer.parkedAt))
                 .orElse(null);
         if (readsAheadLeft > 0
                 && parked != null
-                && lanes.values().stream()
-                        .allMatch(lane -> lane.isParked() || known.of(lane) - lane.position(input) <= POLL_OFFSETS)) {
+                && buffers.values().stream()
+                        .allMatch(buffer ->
+                                buffer.isParked() || known.of(buffer) - buffer.position(input) <= POLL_OFFSETS)) {
             readsAheadLeft--;
             parked.resume(input);
         }

@@ -42,7 +42,7 @@ final class ErrantRecordReporting implements ErrantRecordReporter {
         return new Future<>() {
             @Override
             public boolean cancel(boolean mayInterrupt) {
-                return false; // The report is on its way.
+                return false; // The report is already being sent.
             }
 
             @Override
@@ -63,7 +63,7 @@ final class ErrantRecordReporting implements ErrantRecordReporter {
             }
 
             @Override
-            @SuppressWarnings("NullAway") // As above.
+            @SuppressWarnings("NullAway") // Void has no other value than null.
             public Void get(long timeout, TimeUnit unit)
                     throws InterruptedException, ExecutionException, TimeoutException {
                 report.get(timeout, unit);

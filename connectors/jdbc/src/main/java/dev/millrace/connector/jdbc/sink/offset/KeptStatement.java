@@ -21,12 +21,12 @@ final class KeptStatement {
         this.sql = sql;
     }
 
-    /** Notes that the text may have changed. Any thread. */
+    /** Makes the next use prepare the statement again, since its SQL may have changed. Any thread. */
     void invalidate() {
         isValid = false;
     }
 
-    /** Database's thread only. A failure may leave a batch in the statement, or close it, so the next use prepares another. */
+    /** Runs work with the statement. After a failure, which may close it or leave a batch in it, the next use prepares it again. Database's thread only. */
     void use(Connection connection, Use use) throws SQLException {
         if (!connection.equals(owner)) {
             statement = null;

@@ -6,7 +6,7 @@ import dev.millrace.connector.jdbc.sink.row.RowBlock;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.row.value.ColumnText;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,23 +16,23 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the entries of one transaction for the {@link KeyLogs}. */
+/** Gathers the hashes of the keys that one transaction writes or deletes, for the {@link KeyLogs}. */
 public final class KeyChanges {
 
     private final Dialect dialect;
     private final Progress progress;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
     private final Map<KeyLogs.Origin, LongStream.Builder> logs = new HashMap<>();
 
-    // Most rows have the origin of the one before.
+    // Most rows go to the same log as the row before, so the last lookup is cached.
     private LongStream.Builder lastLog = LongStream.builder();
     private @Nullable TopicPartition lastPartition;
     private @Nullable Target lastTarget;
 
-    KeyChanges(Dialect dialect, Progress progress, ShadowTables shadows) {
+    KeyChanges(Dialect dialect, Progress progress, StagingTables stagingTables) {
         this.dialect = dialect;
         this.progress = progress;
-        this.shadows = shadows;
+        this.stagingTables = stagingTables;
     }
 
     public void add(List<Item> items) {
@@ -51,7 +51,7 @@ public final class KeyChanges {
         }
     }
 
-    /** @param record any of the block's */
+    /** Adds the keys of a block of rows. {@code record} is any record of the block, and only tells its partition. */
     public void add(SinkRecord record, RowBlock rows) {
         @Nullable Object[] key = new Object[rows.target().keys()];
         if (key.length == 0) {
@@ -66,7 +66,7 @@ public final class KeyChanges {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     private LongStream.Builder logOf(SinkRecord record, Target target) {
         if (target != lastTarget || lastPartition == null || !Progress.isIn(lastPartition, record)) {
             TopicPartition partition = Progress.partition(record);
@@ -74,7 +74,7 @@ public final class KeyChanges {
                     partition.topic(),
                     partition.partition(),
                     Objects.requireNonNullElse(progress.topicId(partition), ""),
-                    shadows.destination(target.table()).parts(),
+                    stagingTables.destination(target.table()).parts(),
                     target.identity());
             lastLog = logs.computeIfAbsent(origin, absent -> LongStream.builder());
             lastPartition = partition;

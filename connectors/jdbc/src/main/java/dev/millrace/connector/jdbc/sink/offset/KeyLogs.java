@@ -28,11 +28,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its
- * rows from those of other writers.
+ * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its rows from those of
+ * other writers.
  *
- * <p>A log is a run of rows in the table of offsets, whose partition counts down from -2. The first row has the log's {@link Origin}, and the
- * others have changes of a {@link KeySet}. Their offset is the number of changes so far. The lock on a partition's mark guards its logs.
+ * <p>A log is a series of rows in the table of offsets, numbered -2, -3 and so on in the partition column. The first row has the log's {@link Origin}, and the
+ * others have changes of a {@link KeySet}. The offset column counts the changes so far. The row lock on a partition's stored offset guards its logs.
  */
 public final class KeyLogs {
 
@@ -49,8 +49,8 @@ public final class KeyLogs {
     }
 
     public record Log(String owner, String id, Origin origin) {
-        /** Returns whether its partition has begun again. The log then has a random id, so that no task adds to it. */
-        public boolean isRetired() {
+        /** Returns whether the log is closed because its partition has started over. A sealed log has a random id, so that no task adds to it. */
+        public boolean isSealed() {
             return !id.equals(origin.id());
         }
     }
@@ -62,13 +62,13 @@ public final class KeyLogs {
 
     private static final int FIRST = -2;
 
-    /** Replaces the number of changes in a log with too many keys. It keeps only a sample, by which its source is recognized. */
+    /** The number of changes of a log with too many keys. Such a log keeps only a sample of them, enough to recognize its source. */
     private static final long OVERFLOWED = -1;
 
     /** Bounds the memory of a compaction. A log keeps at least half as many keys. */
     private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
 
-    /** Fits MySQL's TEXT. */
+    /** So many changes fit into MySQL's type TEXT. */
     static final int CHANGES_PER_ROW = 4_096;
 
     /** A small log is compacted at 200 rows. A long one costs more to rewrite, so it gets one more row for each 200 changes. */
@@ -82,7 +82,7 @@ public final class KeyLogs {
     private final String owner;
     private final String inputOwner;
     private final String insert;
-    /** The committed ends of the logs that this task has added to, which spares each transaction a query for each table. */
+    /** Caches the last committed row of each log that this task adds to. That spares each transaction a query for each table. */
     private final Map<Origin, Tail> tails = new HashMap<>();
 
     private final Map<Origin, Tail> uncommitted = new HashMap<>();
@@ -99,7 +99,7 @@ public final class KeyLogs {
     }
 
     /**
-     * Adds changes, in the transaction that has moved their partitions' marks. As a rule, that takes one round trip. It uses plain JDBC,
+     * Adds changes, in the transaction that has moved their partitions' stored offsets. As a rule, that takes one round trip. It uses plain JDBC,
      * since Jdbi would take longer than the rows of a small transaction.
      */
     void append(Handle handle, Map<Origin, long[]> changes) throws SQLException {
@@ -109,7 +109,7 @@ public final class KeyLogs {
         }
         try (PreparedStatement batch = handle.getConnection().prepareStatement(insert)) {
             for (Map.Entry<Origin, long[]> some : changes.entrySet()) {
-                // Only onCommit puts it back, so the table is asked again after any failure.
+                // Only onCommit caches the tail again, so after a failure it is read from the table.
                 Tail known = tails.remove(some.getKey());
                 Tail tail = known != null ? known : open(handle, batch, some.getKey());
                 if (tail.end().changes() != OVERFLOWED) {
@@ -239,11 +239,11 @@ public final class KeyLogs {
                 .toList();
     }
 
-    /** Retires the selected logs, which makes their rows former ones. */
-    void retire(Predicate<Origin> isGone) {
+    /** Seals the logs of topics that are gone. Their keys then name former rows, which may be deleted unless a new topic writes them again. */
+    void seal(Predicate<Origin> isGone) {
         invalidate();
         String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
-        for (Log log : own(each -> !each.isRetired() && isGone.test(each.origin()))) {
+        for (Log log : own(each -> !each.isSealed() && isGone.test(each.origin()))) {
             database.transaction(
                     handle -> handle.execute(rename, UUID.randomUUID().toString(), owner, log.id()));
         }
@@ -257,14 +257,14 @@ public final class KeyLogs {
         handle.execute(dialect.delete(table, columns.subList(0, 2)), log.owner(), log.id());
     }
 
-    /** Returns the checksums of {@link #noteInput} by topic id. */
+    /** Returns the checksums that {@link #noteInput} has stored, by topic id. */
     public Map<String, Long> inputs() {
         return database.call(handle -> handle.select(dialect.select(table, columns, columns.subList(0, 1)), inputOwner)
                 .map((row, context) -> Map.entry(row.getString(2), row.getLong(4)))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
-    /** Stores a checksum for each of these topics that has a log, and drops those of topics without one. */
+    /** Stores a checksum of the input for each of these topics that has a key log, and deletes the checksums of topics without a log. */
     public void noteInput(Set<String> topicIds, long checksum) {
         Map<String, Long> stored = inputs();
         Map<String, Long> wanted = new HashMap<>(stored);
@@ -281,7 +281,7 @@ public final class KeyLogs {
         }
     }
 
-    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their marks that changes nothing. */
+    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their stored offsets that changes nothing. */
     public void lock(Handle handle) {
         handle.execute(dialect.update(table, columns.subList(0, 1), columns.subList(0, 1)), connector, connector);
     }

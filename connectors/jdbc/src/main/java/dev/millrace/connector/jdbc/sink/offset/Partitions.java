@@ -7,7 +7,7 @@ import dev.millrace.connector.jdbc.sink.offset.SinkOffsets.Stored;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.TableSinkContext;
@@ -36,35 +36,36 @@ import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a task's {@link Progress} and waiting rows in step with the offsets in the database. With {@code exactly.once} these
- * decide where a partition continues, also when the database has lost commits.
+ * Keeps a task's {@link Progress} and waiting rows consistent with the offsets in the database. With {@code exactly.once} those offsets decide where a partition
+ * continues, also when the database has lost commits.
  */
 public final class Partitions {
 
-    /** The change of the offsets by one transaction, which may run beside the task's thread. */
+    /** The change of the stored offsets by one transaction. That transaction may run on the database's thread while the task goes on. */
     public final class Move {
-        private final List<SinkRecord> beforeMark = new ArrayList<>();
-        private final List<SinkRecord> afterMark = new ArrayList<>();
+        private final List<SinkRecord> beforeStored = new ArrayList<>();
+        private final List<SinkRecord> afterStored = new ArrayList<>();
         private final List<SinkRecord> ending = new ArrayList<>();
         private final List<SinkRecord> beginning = new ArrayList<>();
-        private final Map<TopicPartition, @Nullable Mark> from = new HashMap<>();
-        private final Map<TopicPartition, Mark> marks;
+        private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
+        private final Map<TopicPartition, StoredOffset> moved;
 
-        /** @param covered all records that the marks pass, if {@code done} has only the last ones; else null */
+        /** @param covered all records that the offsets pass, if {@code done} has only each partition's last one; else null */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
-            progress.split(done, ending, afterMark);
-            progress.split(later, beforeMark, beginning);
-            beforeMark.addAll(ending);
-            afterMark.addAll(beginning);
-            marks = Progress.after(afterMark);
-            marks.keySet().forEach(partition -> from.put(partition, progress.mark(partition)));
-            Map<TopicPartition, RecordDigest> digests = keylessDigests(covered == null ? List.of(afterMark) : covered);
-            marks.replaceAll(
+            progress.split(done, ending, afterStored);
+            progress.split(later, beforeStored, beginning);
+            beforeStored.addAll(ending);
+            afterStored.addAll(beginning);
+            moved = Progress.after(afterStored);
+            moved.keySet().forEach(partition -> from.put(partition, progress.stored(partition)));
+            Map<TopicPartition, RecordDigest> digests =
+                    keylessDigests(covered == null ? List.of(afterStored) : covered);
+            moved.replaceAll(
                     (partition, to) -> completed(partition, to, digests.getOrDefault(partition, RecordDigest.EMPTY)));
         }
 
-        private Mark completed(TopicPartition partition, Mark to, RecordDigest added) {
-            Mark known = from.get(partition);
+        private StoredOffset completed(TopicPartition partition, StoredOffset to, RecordDigest added) {
+            StoredOffset known = from.get(partition);
             String topicId = progress.topicId(partition);
             RecordDigest before = known == null ? RecordDigest.EMPTY : known.keyless();
             return to.with(
@@ -94,19 +95,19 @@ public final class Partitions {
 
         private void store(Handle handle) throws SQLException {
             if (offsets != null) {
-                offsets.move(handle, from::get, marks);
+                offsets.move(handle, from::get, moved);
                 offsets.beginWait(handle, beginning);
                 endWait(handle, ending);
             }
         }
 
-        /** Returns the step that stores this move, and logs the keys of the rows that {@code rows} adds. */
+        /** Returns the work that stores this move in a transaction, and logs the keys that {@code rows} supplies. */
         public HandleConsumer<SQLException> storeWith(Consumer<KeyChanges> rows) {
             KeyLogs logs = keyLogs;
             if (logs == null) {
                 return this::store;
             }
-            var keys = new KeyChanges(dialect, progress, shadows);
+            var keys = new KeyChanges(dialect, progress, stagingTables);
             rows.accept(keys);
             Map<KeyLogs.Origin, long[]> entries = keys.entries();
             return handle -> {
@@ -115,14 +116,14 @@ public final class Partitions {
             };
         }
 
-        /** Notes the move as part of a transaction that stays open. */
+        /** Takes the new offsets over while their transaction is still open. {@link Partitions#endStep} undoes that after a rollback. */
         public void applied() {
-            from.forEach((partition, mark) -> marksBeforeStep.putIfAbsent(partition, Optional.ofNullable(mark)));
+            from.forEach((partition, offset) -> offsetsBeforeStep.putIfAbsent(partition, Optional.ofNullable(offset)));
             committed();
         }
 
         public void committed() {
-            progress.moved(marks, beforeMark);
+            progress.moved(moved, beforeStored);
             if (keyLogs != null) {
                 keyLogs.onCommit();
             }
@@ -133,28 +134,28 @@ public final class Partitions {
     private final @Nullable Restarts restarts;
     private final @Nullable KeyLogs keyLogs;
     private final Dialect dialect;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
     private final Progress progress;
     private final WaitingRows waiting;
     private final RowRules rules;
     private final boolean digestsRecords;
 
-    private final Map<TopicPartition, Optional<Mark>> marksBeforeStep = new HashMap<>();
+    private final Map<TopicPartition, Optional<StoredOffset>> offsetsBeforeStep = new HashMap<>();
 
     /** The topics that were created again with fewer partitions. */
     private final Set<String> shrunk = new HashSet<>();
 
-    /** The marks of the connector's other tasks, as last read. */
+    /** The stored offsets of the connector's other tasks, as last read. */
     private Map<TopicPartition, Stored> others = Map.of();
 
-    /** @param offsets null when the worker stores them */
+    /** @param offsets null when the offsets are stored only in the consumer group */
     public Partitions(JdbcSinkConfig config, @Nullable SinkOffsets offsets, WaitingRows waiting, Tables tables) {
         this.offsets = offsets;
         this.progress = new Progress(offsets != null && config.startsAtBeginning());
         this.keyLogs = offsets == null ? null : offsets.keyLogs();
         this.restarts = offsets == null ? null : new Restarts(config, offsets, keyLogs, progress, tables::isEmpty);
         this.dialect = config.dialect();
-        this.shadows = tables.described().shadows();
+        this.stagingTables = tables.described().stagingTables();
         this.waiting = waiting;
         this.rules = config.rowRules();
         this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
@@ -164,8 +165,8 @@ public final class Partitions {
     public Map<TopicPartition, Long> open(
             Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
-        if (keyLogs != null) { // Restarts notices a new topic only at a record, and a partition may stay empty.
-            keyLogs.retire(log -> !log.topicId().isEmpty()
+        if (keyLogs != null) { // Seal old topics' logs now: Restarts does so only at a record, and none may come.
+            keyLogs.seal(log -> !log.topicId().isEmpty()
                     && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
         }
         topicIds.forEach((topic, id) -> {
@@ -189,54 +190,53 @@ public final class Partitions {
         return seeks;
     }
 
-    /** A partition that has lost just its last record would deliver nothing that shows the loss. Its first record does. */
+    /** Rewinds a partition that has lost just its last written record. It would deliver nothing, so only an earlier record can reveal the loss. */
     private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
-        Set<TopicPartition> marked = seeks.keySet().stream()
-                .filter(partition -> progress.mark(partition) != null)
+        Set<TopicPartition> withOffset = seeks.keySet().stream()
+                .filter(partition -> progress.stored(partition) != null)
                 .collect(Collectors.toSet());
-        worker.endsOf(marked).forEach((partition, end) -> {
-            Mark mark = Objects.requireNonNull(progress.mark(partition));
-            if (end == mark.readFrom() && end < mark.next()) {
+        worker.endsOf(withOffset).forEach((partition, end) -> {
+            StoredOffset offset = Objects.requireNonNull(progress.stored(partition));
+            if (end == offset.readFrom() && end < offset.next()) {
                 seeks.put(partition, 0L);
             }
         });
     }
 
     /**
-     * Returns the state of a partition. A new topic may spread its records over other partitions than the old one did, and a comparison
-     * within one partition would then miss rows that the table has. Such a partition gets a stale mark without a digest.
+     * Returns the stored state of a partition. A recreated topic may spread its keyless records over other partitions than the old one did, so comparing one
+     * partition with its digest would miss rows that the table has. Such a partition gets a stale offset without a digest, which rules that comparison out.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);
-        if (own.mark() != null
-                && !(shrunk.contains(partition.topic()) && own.mark().isOfOtherTopicThan(topicId))) {
+        if (own.offset() != null
+                && !(shrunk.contains(partition.topic()) && own.offset().isOfOtherTopicThan(topicId))) {
             return own;
         }
         return withOldRows(partition.topic(), all, topicId)
-                .map(other -> Objects.requireNonNull(other.getValue().mark()))
+                .map(other -> Objects.requireNonNull(other.getValue().offset()))
                 .findAny()
-                .map(mark -> new Stored(mark.with(mark.topicId(), null), Set.of(), null))
+                .map(offset -> new Stored(offset.with(offset.topicId(), null), Set.of(), null))
                 .orElse(own);
     }
 
-    /** Returns the partitions from which an earlier topic of this name has written rows without a key. */
+    /** Returns the partitions from which an earlier topic of the same name has written rows without a key. */
     private static Stream<Map.Entry<TopicPartition, Stored>> withOldRows(
             String topic, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         return all.entrySet().stream().filter(each -> {
-            Mark mark = each.getValue().mark();
+            StoredOffset offset = each.getValue().offset();
             return each.getKey().topic().equals(topic)
-                    && mark != null
-                    && mark.isOfOtherTopicThan(topicId)
-                    && mark.keyless() != null
-                    && mark.keyless().count() > 0;
+                    && offset != null
+                    && offset.isOfOtherTopicThan(topicId)
+                    && offset.keyless() != null
+                    && offset.keyless().count() > 0;
         });
     }
 
-    public @Nullable RetiredRows retiredRows() {
-        return offsets == null ? null : offsets.retiredRows();
+    public @Nullable RowsToReplace rowsToReplace() {
+        return offsets == null ? null : offsets.rowsToReplace();
     }
 
-    /** Returns whether this task has just one partition of a topic. */
     public boolean hasOnePartitionOf(String topic) {
         return progress.partitions().stream()
                         .filter(partition -> partition.topic().equals(topic))
@@ -245,11 +245,11 @@ public final class Partitions {
     }
 
     /** Returns whether one of this task's partitions of a topic has written records. */
-    public boolean hasMarkOf(String topic) {
+    public boolean hasOffsetOf(String topic) {
         return progress.partitions().stream()
                 .filter(partition -> partition.topic().equals(topic))
-                .map(progress::mark)
-                .anyMatch(mark -> mark != null && mark.next() > 0);
+                .map(progress::stored)
+                .anyMatch(offset -> offset != null && offset.next() > 0);
     }
 
     public void close(TopicPartition partition) {
@@ -271,9 +271,7 @@ public final class Partitions {
         return progress.fresh(records, full);
     }
 
-    /**
-     * Accepts records that go on from stored offsets and from all earlier records, while nothing waits. Returns false if it accepts none.
-     */
+    /** The fast path of {@link #fresh}: accepts records that simply continue their partitions while no row waits. Returns false if they need that method. */
     public boolean continueWith(List<SinkRecord> records) {
         List<SinkRecord> deciding = records instanceof ColumnarSinkRecords
                 ? List.of(records.get(0), records.get(records.size() - 1))
@@ -281,7 +279,7 @@ public final class Partitions {
         return waiting.isEmpty() && progress.continueWith(deciding, offsets != null);
     }
 
-    /** Returns whether none of these records' partitions has waiting rows or a stale mark, or is to be read again. */
+    /** Returns whether none of these records' partitions has waiting rows or a stale offset, or is to be read again. */
     public boolean areRegular(List<SinkRecord> records) {
         Set<TopicPartition> irregular = new HashSet<>(progress.partitions());
         irregular.removeIf(partition ->
@@ -292,23 +290,23 @@ public final class Partitions {
     /** Keeps or undoes the moves that were {@linkplain Move#applied applied}. */
     public void endStep(boolean isCommitted) {
         if (!isCommitted) {
-            marksBeforeStep.forEach((partition, mark) -> progress.setMark(partition, mark.orElse(null)));
+            offsetsBeforeStep.forEach((partition, offset) -> progress.setStored(partition, offset.orElse(null)));
             Optional.ofNullable(keyLogs).ifPresent(KeyLogs::invalidate);
         }
-        marksBeforeStep.clear();
+        offsetsBeforeStep.clear();
     }
 
     public Map<TopicPartition, Long> takeSeeks() {
         return progress.takeSeeks(waiting.full());
     }
 
-    /** Prepares to move the marks past records that are done, and past some that wait from here on. */
+    /** Prepares to move the stored offsets past the records that are {@code done}, and past the {@code later} ones, which begin to wait. */
     public Move move(List<SinkRecord> done, List<SinkRecord> later) {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
     }
 
     /**
-     * Prepares to move the marks past batches, none of whose records was left waiting before.
+     * Prepares to move the stored offsets past batches in which no record has waited for a foreign key.
      *
      * @param ends the last record of each partition, and perhaps others
      */
@@ -327,7 +325,7 @@ public final class Partitions {
         }
     }
 
-    /** Compares all partitions with the database, and reads those again of which it lacks records. */
+    /** Reads the stored offsets again, and rewinds each partition for which the database lacks records, as after a failover. */
     public void reload() {
         if (offsets != null) {
             waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));
@@ -340,7 +338,7 @@ public final class Partitions {
         }
         for (TopicPartition partition : progress.partitions()) {
             Stored stored = storedOf(partition, all, progress.topicId(partition));
-            if (progress.hasGoneBack(partition, stored) && !progress.hasMarkOfOtherTopic(partition)) {
+            if (progress.hasGoneBack(partition, stored) && !progress.hasOffsetOfOtherTopic(partition)) {
                 Code.INCOMPLETE_TARGET.warn(
                         "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
                                 + " where the database stands; synchronous replication prevents that.",

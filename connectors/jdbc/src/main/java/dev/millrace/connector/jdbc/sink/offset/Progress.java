@@ -17,12 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the written offsets of a task's partitions, and decides where the worker reads on.
  *
- * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them
- * silently. Its id shows that. Not all workers know ids, and a topic can lose its last records in a crash, so reading also starts
- * one record earlier, and that record must be the last written one.
+ * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them silently. Its id shows that. Not all
+ * workers know ids, and a topic can lose its last records in a crash, so reading also starts one record earlier, and that record must be the last written one.
  *
- * <p>A mark of another table would skip records that this table lacks. So reading starts at the worker's offset, which must
- * have reached the mark.
+ * <p>An offset that was stored for another table would skip records that this table lacks. So reading then starts at the worker's offset, and the stored offset
+ * is stale if the worker's is lower.
  */
 public final class Progress {
 
@@ -30,22 +29,22 @@ public final class Progress {
 
     private enum Reading {
         NORMAL,
-        /** Records are dropped until the worker is asked to go back. It delivers a failed batch again even after that. */
+        /** Records are dropped until {@link Progress#takeSeeks} rewinds the worker. An earlier seek would not keep it from redelivering a failed batch. */
         REWINDING,
-        /** Records are dropped for lack of memory. Unlike a pause, this shows whether the topic's source is still at work. */
+        /** Records are read and dropped, since waiting rows fill the memory. Unlike a pause, this shows whether the topic's source is still at work. */
         SKIMMING,
-        /** Records are dropped because the mark is a {@link StaleMark}. */
+        /** Records are dropped because the stored offset is a {@link StaleOffset}. */
         STALE
     }
 
-    private static final class Position {
+    private static final class PartitionState {
         @Nullable
-        Mark mark;
+        StoredOffset stored;
 
-        /** Offsets before the mark whose records were left waiting, and have not been delivered since. */
+        /** The offsets of records that the database lists as waiting, and that the worker has yet to deliver again. */
         SortedSet<Long> unread = new TreeSet<>();
 
-        /** The table of the mark if it is another one, until a record is accepted. */
+        /** The table that the offset was stored for, if the settings now name another. Null once a record is accepted. */
         @Nullable
         String otherTable;
 
@@ -54,14 +53,14 @@ public final class Progress {
 
         /** Set in the state {@code STALE}. */
         @Nullable
-        StaleMark stale;
+        StaleOffset stale;
 
         Reading reading = Reading.NORMAL;
 
-        /** Where the partition began without a mark. */
+        /** The offset at which reading began, to go back to if the database has no stored offset. */
         long start = NONE;
 
-        /** The first dropped offset, until it is delivered again. */
+        /** The offset of the first dropped record, from which the worker must deliver again; else {@link #NONE}. */
         long resumeAt = NONE;
 
         /** The offsets after the last accepted record, and after the highest delivered one. */
@@ -69,41 +68,41 @@ public final class Progress {
 
         long seen;
 
-        /** Where to skim on, after the records that were skimmed before. */
+        /** Set when skimming begins, if records up to this offset were seen before and can be skipped. */
         long skipTo = NONE;
 
         boolean begun;
         boolean verified;
 
-        boolean continuesAt(long offset, boolean needsMark) {
+        boolean continuesAt(long offset, boolean needsStored) {
             return reading == Reading.NORMAL
                     && resumeAt == NONE
                     && verified
                     && unread.isEmpty()
                     && offset >= accepted
-                    && (mark == null ? !needsMark : offset >= mark.next());
+                    && (stored == null ? !needsStored : offset >= stored.next());
         }
 
         boolean isWritten(long offset) {
-            return mark != null && offset < mark.next() && !unread.contains(offset);
+            return stored != null && offset < stored.next() && !unread.contains(offset);
         }
 
-        boolean hasMarkOfOtherTopic() {
-            return mark != null && mark.isOfOtherTopicThan(topicId);
+        boolean hasOffsetOfOtherTopic() {
+            return stored != null && stored.isOfOtherTopicThan(topicId);
         }
 
         long readFrom() {
-            if (mark == null || hasMarkOfOtherTopic()) {
+            if (stored == null || hasOffsetOfOtherTopic()) {
                 return Math.max(0, start);
             }
-            return unread.isEmpty() ? mark.readFrom() : unread.first();
+            return unread.isEmpty() ? stored.readFrom() : unread.first();
         }
     }
 
     private final boolean startsAtBeginning;
-    private final Map<TopicPartition, Position> positions = new HashMap<>();
+    private final Map<TopicPartition, PartitionState> states = new HashMap<>();
 
-    /** @param startsAtBeginning whether a partition without a mark is read from its beginning, not from the worker's offset */
+    /** @param startsAtBeginning whether a partition without a stored offset is read from its beginning, not from the worker's offset */
     Progress(boolean startsAtBeginning) {
         this.startsAtBeginning = startsAtBeginning;
     }
@@ -117,67 +116,67 @@ public final class Progress {
                 && partition.topic().equals(record.originalTopic());
     }
 
-    /** Returns the offset to read from; null for the worker's. */
+    /** Starts to track a partition, and returns the offset to read from; null to keep the worker's offset. */
     @Nullable
     Long open(TopicPartition partition, SinkOffsets.Stored stored, @Nullable String topicId) {
-        Position position = new Position();
-        position.topicId = topicId;
-        positions.put(partition, position);
-        position.mark = stored.mark();
-        position.unread = new TreeSet<>(stored.waiting());
-        if (position.mark == null && !startsAtBeginning) {
+        PartitionState state = new PartitionState();
+        state.topicId = topicId;
+        states.put(partition, state);
+        state.stored = stored.offset();
+        state.unread = new TreeSet<>(stored.waiting());
+        if (state.stored == null && !startsAtBeginning) {
             return null;
         }
-        position.start = 0;
-        position.otherTable = stored.otherTable();
-        return position.otherTable == null || position.hasMarkOfOtherTopic() ? position.readFrom() : null;
+        state.start = 0;
+        state.otherTable = stored.otherTable();
+        return state.otherTable == null || state.hasOffsetOfOtherTopic() ? state.readFrom() : null;
     }
 
     void close(TopicPartition partition) {
-        positions.remove(partition);
+        states.remove(partition);
     }
 
     Set<TopicPartition> partitions() {
-        return Set.copyOf(positions.keySet());
+        return Set.copyOf(states.keySet());
     }
 
     @Nullable
-    Mark mark(TopicPartition partition) {
-        return position(partition).mark;
+    StoredOffset stored(TopicPartition partition) {
+        return state(partition).stored;
     }
 
     @Nullable
     String topicId(TopicPartition partition) {
-        return position(partition).topicId;
+        return state(partition).topicId;
     }
 
-    boolean hasMarkOfOtherTopic(TopicPartition partition) {
-        return position(partition).hasMarkOfOtherTopic();
+    boolean hasOffsetOfOtherTopic(TopicPartition partition) {
+        return state(partition).hasOffsetOfOtherTopic();
     }
 
-    /** Separates the records that their marks have passed, which were left waiting, from the others. */
-    void split(List<SinkRecord> records, List<SinkRecord> beforeMark, List<SinkRecord> others) {
+    /** Splits records into those before their partition's stored offset, which were left waiting earlier, and the others. */
+    void split(List<SinkRecord> records, List<SinkRecord> beforeStored, List<SinkRecord> others) {
         TopicPartition partition = null;
-        Mark mark = null;
+        StoredOffset stored = null;
         for (SinkRecord record : records) {
             if (partition == null || !isIn(partition, record)) {
                 partition = partition(record);
-                mark = mark(partition);
+                stored = stored(partition);
             }
-            (mark != null && record.originalKafkaOffset() < mark.next() ? beforeMark : others).add(record);
+            (stored != null && record.originalKafkaOffset() < stored.next() ? beforeStored : others).add(record);
         }
     }
 
-    /** Notes a committed transaction. */
-    void moved(Map<TopicPartition, Mark> to, List<SinkRecord> beforeMark) {
-        to.forEach((partition, mark) -> position(partition).mark = mark);
-        beforeMark.forEach(record -> position(partition(record)).unread.remove(record.originalKafkaOffset()));
+    /** Takes over the offsets of a committed transaction, and forgets the waiting records that it has dealt with. */
+    void moved(Map<TopicPartition, StoredOffset> to, List<SinkRecord> beforeStored) {
+        to.forEach((partition, stored) -> state(partition).stored = stored);
+        beforeStored.forEach(record -> state(partition(record)).unread.remove(record.originalKafkaOffset()));
     }
 
     /** Returns whether the database has lost commits of a partition. */
     boolean hasGoneBack(TopicPartition partition, SinkOffsets.Stored stored) {
-        Mark known = mark(partition);
-        return known != null && (stored.mark() == null || stored.mark().next() < known.next());
+        StoredOffset known = stored(partition);
+        return known != null && (stored.offset() == null || stored.offset().next() < known.next());
     }
 
     /**
@@ -186,62 +185,58 @@ public final class Progress {
      * @param waiting the offsets of the task's waiting rows
      */
     boolean reload(TopicPartition partition, SinkOffsets.Stored stored, Set<Long> waiting) {
-        Position position = position(partition);
-        Set<Long> unwritten = new TreeSet<>(position.unread);
+        PartitionState state = state(partition);
+        Set<Long> unwritten = new TreeSet<>(state.unread);
         unwritten.addAll(waiting);
         boolean rewinds = hasGoneBack(partition, stored) || !unwritten.equals(stored.waiting());
-        position.mark = stored.mark();
+        state.stored = stored.offset();
         if (rewinds) {
-            position.unread = new TreeSet<>(stored.waiting());
-            position.reading = Reading.REWINDING;
-            position.resumeAt = position.readFrom();
-            position.accepted = 0;
-            position.begun = false;
-            position.verified = false;
+            state.unread = new TreeSet<>(stored.waiting());
+            state.reading = Reading.REWINDING;
+            state.resumeAt = state.readFrom();
+            state.accepted = 0;
+            state.begun = false;
+            state.verified = false;
         }
         return rewinds;
     }
 
     /**
-     * Returns the records that are not in the database, without those of partitions that will be read again.
+     * Returns the records that are not written yet. Drops those of partitions that will be read again.
      *
-     * @param full the partitions whose records have no room
+     * @param full the partitions that have no memory for more waiting rows
      */
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
         TopicPartition partition = null;
-        Position position = null;
+        PartitionState state = null;
         for (SinkRecord record : records) {
-            if (partition == null || position == null || !isIn(partition, record)) {
+            if (partition == null || state == null || !isIn(partition, record)) {
                 partition = partition(record);
-                position = position(partition);
+                state = state(partition);
             }
             long offset = record.originalKafkaOffset();
-            if (position.reading == Reading.NORMAL && full.contains(partition)) {
-                position.reading = Reading.SKIMMING;
-                position.resumeAt = offset;
-                position.accepted = Math.min(position.accepted, offset);
-                position.skipTo = position.seen > offset ? position.seen : NONE;
+            if (state.reading == Reading.NORMAL && full.contains(partition)) {
+                state.reading = Reading.SKIMMING;
+                state.resumeAt = offset;
+                state.accepted = Math.min(state.accepted, offset);
+                state.skipTo = state.seen > offset ? state.seen : NONE;
             }
-            position.seen = Math.max(position.seen, offset + 1);
-            StaleMark.Cause cause = position.reading == Reading.NORMAL ? staleness(record, position) : null;
+            state.seen = Math.max(state.seen, offset + 1);
+            StaleOffset.Cause cause = state.reading == Reading.NORMAL ? staleness(record, state) : null;
             if (cause != null) {
-                position.reading = Reading.STALE;
-                position.stale = new StaleMark(
-                        cause,
-                        Objects.requireNonNull(position.mark),
-                        record,
-                        position.otherTable,
-                        !position.unread.isEmpty());
+                state.reading = Reading.STALE;
+                state.stale = new StaleOffset(
+                        cause, Objects.requireNonNull(state.stored), record, state.otherTable, !state.unread.isEmpty());
             }
-            if (position.reading != Reading.NORMAL) {
+            if (state.reading != Reading.NORMAL) {
                 continue;
             }
-            position.start = position.start == NONE ? offset : position.start;
-            position.resumeAt = NONE;
-            position.accepted = offset + 1;
-            position.otherTable = null;
-            if (!position.isWritten(offset)) {
+            state.start = state.start == NONE ? offset : state.start;
+            state.resumeAt = NONE;
+            state.accepted = offset + 1;
+            state.otherTable = null;
+            if (!state.isWritten(offset)) {
                 fresh.add(record);
             }
         }
@@ -249,128 +244,125 @@ public final class Progress {
     }
 
     /**
-     * Accepts records that need none of the care of {@link #fresh}: their partitions are simply read on.
+     * Accepts records that simply continue their partitions, and so need none of the checks of {@link #fresh}.
      *
-     * @param needsMarks whether the database stores offsets
+     * @param needsStored whether the database stores offsets
      * @return false if the records must pass through {@link #fresh}
      */
-    boolean continueWith(List<SinkRecord> records, boolean needsMarks) {
+    boolean continueWith(List<SinkRecord> records, boolean needsStored) {
         TopicPartition partition = null;
-        Position position = null;
+        PartitionState state = null;
         for (SinkRecord record : records) {
-            if (partition == null || position == null || !isIn(partition, record)) {
+            if (partition == null || state == null || !isIn(partition, record)) {
                 partition = partition(record);
-                position = position(partition);
+                state = state(partition);
             }
-            if (!position.continuesAt(record.originalKafkaOffset(), needsMarks)) {
+            if (!state.continuesAt(record.originalKafkaOffset(), needsStored)) {
                 return false;
             }
-            position.accepted = record.originalKafkaOffset() + 1;
+            state.accepted = record.originalKafkaOffset() + 1;
         }
         return true;
     }
 
-    /**
-     * Returns why the record shows that the mark is stale, or null. A record after the mark proves nothing, since compaction may
-     * have removed the one before.
-     */
-    private static StaleMark.@Nullable Cause staleness(SinkRecord record, Position position) {
-        Mark mark = position.mark;
+    /** Returns the cause if a record shows that the stored offset is stale; else null. A gap proves nothing, since compaction leaves gaps too. */
+    private static StaleOffset.@Nullable Cause staleness(SinkRecord record, PartitionState state) {
+        StoredOffset stored = state.stored;
         long offset = record.originalKafkaOffset();
-        if (position.verified) {
+        if (state.verified) {
             return null;
         }
-        if (position.hasMarkOfOtherTopic()) {
-            return StaleMark.Cause.OTHER_TOPIC;
+        if (state.hasOffsetOfOtherTopic()) {
+            return StaleOffset.Cause.OTHER_TOPIC;
         }
-        if (position.otherTable != null && position.isWritten(offset)) {
-            return StaleMark.Cause.OTHER_TABLE;
+        if (state.otherTable != null && state.isWritten(offset)) {
+            return StaleOffset.Cause.OTHER_TABLE;
         }
-        boolean isFirst = !position.begun;
-        position.begun = true;
-        position.verified = mark == null || offset >= mark.next() - 1;
-        if (mark == null) {
+        boolean isFirst = !state.begun;
+        state.begun = true;
+        state.verified = stored == null || offset >= stored.next() - 1;
+        if (stored == null) {
             return null;
         }
-        boolean hasSameId = mark.topicId() != null && position.topicId != null;
-        if (isFirst && offset < position.readFrom()) {
-            return hasSameId ? StaleMark.Cause.LOST_RECORDS : StaleMark.Cause.SHORTER_TOPIC;
+        boolean hasSameId = stored.topicId() != null && state.topicId != null;
+        if (isFirst && offset < state.readFrom()) {
+            return hasSameId ? StaleOffset.Cause.LOST_RECORDS : StaleOffset.Cause.SHORTER_TOPIC;
         }
-        if (offset == mark.next() - 1 && !Objects.equals(record.timestamp(), mark.timestamp())) {
-            return hasSameId ? StaleMark.Cause.LOST_RECORDS : StaleMark.Cause.OTHER_TOPIC;
+        if (offset == stored.next() - 1 && !Objects.equals(record.timestamp(), stored.timestamp())) {
+            return hasSameId ? StaleOffset.Cause.LOST_RECORDS : StaleOffset.Cause.OTHER_TOPIC;
         }
         return null;
     }
 
     /** Returns whether a partition's records are simply written in their order. */
     boolean isRegular(TopicPartition partition) {
-        return position(partition).reading == Reading.NORMAL
-                && position(partition).unread.isEmpty();
+        return state(partition).reading == Reading.NORMAL
+                && state(partition).unread.isEmpty();
     }
 
-    void setMark(TopicPartition partition, @Nullable Mark mark) {
-        position(partition).mark = mark;
+    void setStored(TopicPartition partition, @Nullable StoredOffset stored) {
+        state(partition).stored = stored;
     }
 
-    List<StaleMark> staleMarks() {
-        return positions.values().stream()
-                .filter(position -> position.reading == Reading.STALE)
-                .map(position -> Objects.requireNonNull(position.stale))
+    List<StaleOffset> staleOffsets() {
+        return states.values().stream()
+                .filter(state -> state.reading == Reading.STALE)
+                .map(state -> Objects.requireNonNull(state.stale))
                 .toList();
     }
 
-    /** Returns the offsets of waiting records that the topic has lost. A caller that has noted this may clear the set. */
+    /** Returns the offsets of waiting records that the topic no longer has. The result is a view: clearing it forgets them. */
     SortedSet<Long> vanished(TopicPartition partition) {
-        Position position = position(partition);
-        return position.unread.headSet(position.accepted);
+        PartitionState state = state(partition);
+        return state.unread.headSet(state.accepted);
     }
 
     /**
-     * Returns the offsets to read on from, when the worker has no batch to deliver again.
+     * Returns the seeks that the worker must make. Call it only when the worker has no failed batch to deliver again.
      *
-     * @param full the partitions whose records still have no room
+     * @param full the partitions that still have no memory for more waiting rows
      */
     Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> full) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
-        positions.forEach((partition, position) -> {
-            if (position.reading == Reading.REWINDING
-                    || (position.reading == Reading.SKIMMING && !full.contains(partition))) {
-                position.reading = Reading.NORMAL;
-                seeks.put(partition, position.resumeAt);
-            } else if (position.reading == Reading.SKIMMING && position.skipTo != NONE) {
-                seeks.put(partition, position.seen);
+        states.forEach((partition, state) -> {
+            if (state.reading == Reading.REWINDING
+                    || (state.reading == Reading.SKIMMING && !full.contains(partition))) {
+                state.reading = Reading.NORMAL;
+                seeks.put(partition, state.resumeAt);
+            } else if (state.reading == Reading.SKIMMING && state.skipTo != NONE) {
+                seeks.put(partition, state.seen);
             }
-            position.skipTo = NONE;
+            state.skipTo = NONE;
         });
         return seeks;
     }
 
     /** Returns the first offset that was delivered and dropped, or the highest long. */
     long firstDropped(TopicPartition partition) {
-        Position position = positions.get(partition);
-        return position == null || position.resumeAt == NONE ? Long.MAX_VALUE : position.resumeAt;
+        PartitionState state = states.get(partition);
+        return state == null || state.resumeAt == NONE ? Long.MAX_VALUE : state.resumeAt;
     }
 
-    /** Returns the marks after these records. */
-    static Map<TopicPartition, Mark> after(List<SinkRecord> records) {
-        Map<TopicPartition, Mark> after = new LinkedHashMap<>();
+    /** Returns the offset to store for each partition once these records are written. */
+    static Map<TopicPartition, StoredOffset> after(List<SinkRecord> records) {
+        Map<TopicPartition, StoredOffset> after = new LinkedHashMap<>();
         TopicPartition partition = null;
-        Mark mark = null;
+        StoredOffset stored = null;
         for (int i = records.size() - 1; i >= 0; i--) {
             SinkRecord record = records.get(i);
             if (partition == null
-                    || mark == null
+                    || stored == null
                     || !isIn(partition, record)
-                    || record.originalKafkaOffset() >= mark.next()) {
+                    || record.originalKafkaOffset() >= stored.next()) {
                 partition = partition(record);
-                mark = after.merge(
-                        partition, Mark.after(record), (one, other) -> other.next() > one.next() ? other : one);
+                stored = after.merge(
+                        partition, StoredOffset.after(record), (one, other) -> other.next() > one.next() ? other : one);
             }
         }
         return after;
     }
 
-    private Position position(TopicPartition partition) {
-        return positions.computeIfAbsent(partition, absent -> new Position());
+    private PartitionState state(TopicPartition partition) {
+        return states.computeIfAbsent(partition, absent -> new PartitionState());
     }
 }

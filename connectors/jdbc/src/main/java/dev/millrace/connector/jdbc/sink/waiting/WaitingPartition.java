@@ -16,7 +16,7 @@ final class WaitingPartition {
     /** When the last of its records was delivered. */
     long arrivalMs;
 
-    /** Whether its further records are left in the topic for now. */
+    /** Whether its waiting rows fill their share of the memory, so that further records are left in the topic for now. */
     boolean full;
 
     void add(WaitingRow row) {
@@ -35,9 +35,9 @@ final class WaitingPartition {
         return identity != null && changes.containsKey(identity);
     }
 
-    private void count(WaitingRow row, int step) {
-        bytes += step * row.bytes;
-        if (row.identity != null && changes.merge(row.identity, step, Integer::sum) == 0) {
+    private void count(WaitingRow row, int sign) {
+        bytes += sign * row.bytes;
+        if (row.identity != null && changes.merge(row.identity, sign, Integer::sum) == 0) {
             changes.remove(row.identity);
         }
     }

@@ -52,14 +52,14 @@ final class WaitingRoom {
     }
 
     /**
-     * Returns whether a partition has more than its part of the memory. Each gets a part even when others have used up the
-     * limit, since it may bring the parents of their rows.
+     * Returns whether a partition has more than its share of the memory. Each keeps a share even when others have used up the limit, since its records may be the
+     * parents of their rows.
      */
     boolean exceeds(WaitingPartition partition, long bytesMax) {
         return partition.bytes > partOf(bytesMax);
     }
 
-    /** Returns the memory for the rows of one partition; no limit while all rows together are within theirs. */
+    /** Returns the memory for the rows of one partition. There is no limit as long as all partitions together stay within {@code bytesMax}. */
     long partOf(long bytesMax) {
         long bytes = partitions.values().stream().mapToLong(each -> each.bytes).sum();
         return bytes > bytesMax ? bytesMax / (2L * partitions.size()) : Long.MAX_VALUE;

@@ -28,7 +28,7 @@ final class WriteOrder {
      *
      * @param nulls the columns that are null at first
      */
-    record Step(WaitingRow waiting, List<String> nulls) {}
+    record Write(WaitingRow waiting, List<String> nulls) {}
 
     private static final class Node {
         final WaitingRow waiting;
@@ -38,7 +38,7 @@ final class WriteOrder {
         final List<String> nulls = new ArrayList<>(0);
         boolean isFirstChange = true;
 
-        /** Whether it is in the order, or left out for good. */
+        /** Whether the row has its place in the order, or is left out for good. */
         boolean settled;
 
         Node(WaitingRow waiting, int position) {
@@ -47,13 +47,13 @@ final class WriteOrder {
         }
     }
 
-    /** The child comes after the parent: for a foreign key, or without one as the later change of the same row. */
+    /** Orders the child after the parent. {@code key} is their foreign key; null if the child is a later change of the same row. */
     private record Edge(Node child, Node parent, @Nullable ForeignKey key) {}
 
     private final List<Node> nodes = new ArrayList<>();
     private final Map<ForeignKey, Map<Key, Node>> parents = new HashMap<>();
     private final PriorityQueue<Node> ready = new PriorityQueue<>(Comparator.comparingInt(node -> node.position));
-    private final List<Step> steps = new ArrayList<>();
+    private final List<Write> writes = new ArrayList<>();
 
     private WriteOrder() {}
 
@@ -63,11 +63,11 @@ final class WriteOrder {
      * @param rows in the order of their arrival
      * @param unmet the conditions of a row that the database's rows don't meet
      */
-    static List<Step> of(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
+    static List<Write> of(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
         WriteOrder order = new WriteOrder();
         order.connect(rows, unmet);
         order.sort();
-        return order.steps;
+        return order.writes;
     }
 
     private void connect(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
@@ -107,7 +107,7 @@ final class WriteOrder {
         edge.parent().serves.add(edge);
     }
 
-    /** Returns the first row that adds each parent of a key. */
+    /** Maps the values that a foreign key refers to, each to the first waiting row that has them. */
     private Map<Key, Node> parents(ForeignKey key) {
         return parents.computeIfAbsent(key, absent -> {
             Map<Key, Node> found = new HashMap<>();
@@ -129,7 +129,7 @@ final class WriteOrder {
         }
     }
 
-    /** Leaves out a row, and all that need it. */
+    /** Leaves a row out of the order, with all rows that depend on it. */
     private void leaveOut(Node first) {
         Deque<Node> left = new ArrayDeque<>(List.of(first));
         for (Node node = left.poll(); node != null; node = left.poll()) {
@@ -157,7 +157,7 @@ final class WriteOrder {
     private void takeReady() {
         for (Node node = ready.poll(); node != null; node = ready.poll()) {
             node.settled = true;
-            steps.add(new Step(node.waiting, node.nulls));
+            writes.add(new Write(node.waiting, node.nulls));
             node.serves.forEach(this::remove);
         }
     }
@@ -169,7 +169,7 @@ final class WriteOrder {
         }
     }
 
-    /** Each row that is neither settled nor ready needs another such row, so its needs lead into a cycle. */
+    /** Returns a cycle that holds a row back. Each row that is neither settled nor ready needs another such row, so following the needs must find one. */
     private static List<Edge> cycleFrom(Node start) {
         List<Edge> path = new ArrayList<>();
         Map<Node, Integer> visited = new HashMap<>();

@@ -3,13 +3,13 @@ package dev.millrace.connector.jdbc.sink.write;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.LongTransaction;
-import dev.millrace.connector.jdbc.sink.offset.RetiredRows;
+import dev.millrace.connector.jdbc.sink.offset.RowsToReplace;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
-import dev.millrace.connector.jdbc.sink.table.ShadowTables;
+import dev.millrace.connector.jdbc.sink.table.StagingTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.TableSinkContext;
@@ -30,56 +30,56 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces {@link RetiredRows} in the step that completes their topics. They are deleted in its transaction, before the new rows are written. A table
- * that needs other columns or another key is filled as one of the {@link ShadowTables} instead. Task's thread only.
+ * Deletes {@link RowsToReplace} in the step that brings their topics' new rows, in the same transaction and before the new rows are written. A table that needs
+ * other columns or another key is filled as one of the {@link StagingTables} instead. Task's thread only.
  */
 public final class Replacement {
     private final Database database;
-    private final @Nullable RetiredRows store;
+    private final @Nullable RowsToReplace store;
     private final Tables tables;
     private final RowMaker rows;
     private final Transactions transactions;
-    private final ShadowTables shadows;
+    private final StagingTables stagingTables;
     private final AlteredSources altered;
 
-    private Map<String, RetiredRows.Header> retired = Map.of();
+    private Map<String, RowsToReplace.Header> toReplace = Map.of();
 
     /** The topics that the present step has had rows of. */
     private final Set<String> seen = new HashSet<>();
 
-    /** The topics whose retired rows go in this step, and those of which its present attempt has yet to delete them. */
+    /** The topics whose old rows this step deletes, and those among them whose rows the present attempt has yet to delete. */
     private final Set<String> due = new HashSet<>();
 
     private final Set<String> undeleted = new HashSet<>();
 
-    /** The results of {@link RetiredRows#countIfAll} by topic and table. They are from before this step has widened any column. */
+    /** Caches {@link RowsToReplace#countIfAll} by topic and table, so the counts are from before this step has widened any column. */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 
-    /** The first row of each shadow. */
+    /** The first row of each staging table. */
     private final List<SinkRecord> firstRows = new ArrayList<>();
 
-    /** @param store null if the sink has no place for them */
-    Replacement(Database database, @Nullable RetiredRows store, Tables tables, RowMaker rows, int batchSize) {
+    /** @param store null if the sink has no table of offsets that can list rows to replace */
+    Replacement(Database database, @Nullable RowsToReplace store, Tables tables, RowMaker rows, int batchSize) {
         this.database = database;
         this.store = store;
         this.tables = tables;
         this.rows = rows;
-        this.shadows = tables.described().shadows();
+        this.stagingTables = tables.described().stagingTables();
         this.altered = new AlteredSources(database, tables);
         this.transactions = new Transactions(database, batchSize);
     }
 
-    /** Completes or discards the work of the last step, as the database has it. Returns the topics that have retired rows. */
+    /** Finishes the table swaps of the last step if it was committed, and discards them otherwise. Returns the topics that have rows to replace. */
     Set<String> reload() {
         if (store != null) {
-            shadows.settle(table -> true);
-            retired = store.read();
+            stagingTables.settle(table -> true);
+            toReplace = store.read();
         }
         rows.forget();
         List.of(seen, due, undeleted, firstRows).forEach(Collection::clear);
         counts.clear();
         altered.forget();
-        return retired.keySet();
+        return toReplace.keySet();
     }
 
     /** Discards the preparations for a step that was not committed. */
@@ -89,7 +89,7 @@ public final class Replacement {
         }
     }
 
-    /** Asks the worker for the step. If it has none to give, the retired rows go at once. */
+    /** Asks the worker to deliver the replaced topics in one step. If the worker can't, their old rows are deleted at once. */
     public void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
         if (!worker.replace(topics)) {
@@ -97,16 +97,15 @@ public final class Replacement {
         }
     }
 
-    public boolean hasRetiredRows(String topic) {
-        return retired.containsKey(topic);
+    public boolean hasRowsToReplace(String topic) {
+        return toReplace.containsKey(topic);
     }
 
-    /** Returns whether the present step does more than write its records. */
+    /** Returns whether the present step replaces old rows or follows a source's change, besides writing its records. */
     public boolean isActive() {
         return !due.isEmpty() || altered.isActive();
     }
 
-    /** See {@link AlteredSources#follow}. */
     boolean follow(AlterationException alteration) {
         return altered.follow(alteration, alteration.record());
     }
@@ -116,12 +115,10 @@ public final class Replacement {
         return !due.isEmpty() || altered.hasChangeOf(topic);
     }
 
-    /** See {@link AlteredSources#followed}. */
     int followedChanges() {
         return altered.followed();
     }
 
-    /** See {@link AlteredSources#onUnwritten}. */
     void onUnwritten(SinkRecord record) {
         altered.onUnwritten(record);
     }
@@ -131,10 +128,10 @@ public final class Replacement {
             throw new GivenUpException("a changed table has not got all its rows again", true);
         }
         deleteDue(transaction, true);
-        shadows.complete(transaction);
+        stagingTables.complete(transaction);
     }
 
-    /** A refilled table gets the index for its key when a row is made for it. */
+    /** Finishes the step's table swaps. It then prepares a row for each swapped table, since that creates the index for its key. */
     void afterCommit() {
         List<SinkRecord> examples = List.copyOf(firstRows);
         reload();
@@ -142,29 +139,29 @@ public final class Replacement {
     }
 
     void onAttempt(Set<String> completed) {
-        if (!retired.isEmpty()) {
-            completed.stream().filter(retired::containsKey).forEach(due::add);
+        if (!toReplace.isEmpty()) {
+            completed.stream().filter(toReplace::containsKey).forEach(due::add);
             undeleted.addAll(due);
         }
     }
 
-    /** Makes way for a topic's first row. Returns true for a tombstone before that row, which may not fit the table and has nothing to delete. */
+    /** Returns whether to skip a record, such as a tombstone before a replaced topic's first row. At that first row, the old rows become due for deletion. */
     boolean absorbs(SinkRecord record, boolean isAtPosition) throws RowException {
         String topic = record.originalTopic();
-        if (retired.isEmpty()
+        if (toReplace.isEmpty()
                 || seen.contains(topic)
-                || (tables.described().isBegun(topic) && !retired.containsKey(topic))) {
+                || (tables.described().isBegun(topic) && !toReplace.containsKey(topic))) {
             return altered.absorbs(record);
         }
         if (record.value() == null && !TableDescription.isAllOf(record)) {
-            return retired.containsKey(topic);
+            return toReplace.containsKey(topic);
         }
         Catalog.Table table = tables.find(tables.of(record));
         if (table != null && due.contains(topic)) {
             chooseWay(record, table);
         }
-        // Rows that another topic has retired in this table may have the keys of the new ones, so they can't go later.
-        Map.copyOf(retired).forEach((old, header) -> {
+        // Another topic's old rows in this table may have the keys of the new rows, so they must go now too.
+        Map.copyOf(toReplace).forEach((old, header) -> {
             if (old.equals(topic) || (table != null && header.tables().contains(table.name()))) {
                 makeDue(old, isAtPosition);
             }
@@ -175,15 +172,15 @@ public final class Replacement {
 
     private void chooseWay(SinkRecord first, Catalog.Table table) throws RowException {
         String topic = first.originalTopic();
-        boolean isAllRetired = countIfAll(topic, table).isPresent();
+        boolean replacesAll = countIfAll(topic, table).isPresent();
         if (!tables.follows(table.name(), first) || rows.fits(first, table)) {
             return;
         }
-        if (!isAllRetired) {
+        if (!replacesAll) {
             Code.TABLE_MISMATCH.warn(
                     "Table {} has data of others, so it keeps its key and its old columns, and gets new columns before their values.",
                     database.terms().of(table.name()));
-        } else if (shadows.begin(table.name(), null)) {
+        } else if (stagingTables.begin(table.name(), null)) {
             firstRows.add(first);
             rows.forget();
         } else {
@@ -224,7 +221,7 @@ public final class Replacement {
                 Term.table(topic));
     }
 
-    /** Deletes the rows that are in the way of those made so far, or else all that are due. */
+    /** Deletes the old rows of the topics that have had new rows in this step. At the end of the step, deletes all that are due. */
     void deleteDue(LongTransaction transaction, boolean isEndOfStep) {
         for (String topic : undeleted.isEmpty() ? List.<String>of() : List.copyOf(undeleted)) {
             if (isEndOfStep || seen.contains(topic)) {
@@ -237,7 +234,7 @@ public final class Replacement {
     private void delete(String topic, LongTransaction transaction, boolean mayRestart) {
         for (TableName name : header(topic).tables()) {
             Catalog.Table table = database.catalog().find(name);
-            if (table == null || shadows.has(name)) {
+            if (table == null || stagingTables.has(name)) {
                 continue;
             }
             Optional<String> reasonToKeep = new ForeignValues(database, name).find(List.of());
@@ -281,11 +278,11 @@ public final class Replacement {
                 List.of(topic, table.name()), absent -> store().countIfAll(topic, header(topic), table));
     }
 
-    private RetiredRows.Header header(String topic) {
-        return Objects.requireNonNull(retired.get(topic));
+    private RowsToReplace.Header header(String topic) {
+        return Objects.requireNonNull(toReplace.get(topic));
     }
 
-    private RetiredRows store() {
+    private RowsToReplace store() {
         return Objects.requireNonNull(store, "no rows are retired without it");
     }
 }

@@ -33,7 +33,7 @@ final class RowStatements {
             super(reason);
         }
 
-        /** A row that lacks a value would have to be inserted. */
+        /** Returns the error for a row that has an unavailable value, and that the table lacks, so that it can't be updated. */
         private static RefusedRowException missing(SinkRow row) {
             return new RefusedRowException("column '" + row.unavailable() + "' of table "
                     + row.target().table() + ", which has no such row yet, " + UnavailableValue.REASON);
@@ -48,7 +48,7 @@ final class RowStatements {
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
 
-    /** The tables that have left out a row without an error, and whether that has been reported. */
+    /** The tables that have ignored a row without an error, as a trigger may, and whether that has been reported. */
     private final Map<TableName, Boolean> ignoring = new ConcurrentHashMap<>();
 
     private final int batchSize;
@@ -61,7 +61,7 @@ final class RowStatements {
     private volatile @Nullable Sent current;
     private volatile boolean isNetted;
 
-    /** The long transaction of the last rows, unless they have failed. It still has their locks. */
+    /** The open transaction of the last rows; null after a failure. It still locks their tables, so the bulk writer need not read their definitions again. */
     private volatile @Nullable LongTransaction continued;
 
     RowStatements(Database database, int batchSize) {
@@ -87,7 +87,7 @@ final class RowStatements {
         if (!(changes instanceof ColumnarRows columns)) {
             sendInOrder(statements, changes, plain);
         } else if (!sendColumns(statements, columns, plain)) {
-            int partRows = Math.max(batchSize, JdbcSinkConfig.CHUNK_ROWS_MAX);
+            int partRows = Math.max(batchSize, JdbcSinkConfig.BUFFER_ROWS_MAX);
             for (int from = 0; from < columns.size(); from += partRows) {
                 sendInOrder(
                         statements, columns.toObjects(from, from + Math.min(partRows, columns.size() - from)), plain);
@@ -123,7 +123,7 @@ final class RowStatements {
         return isSent;
     }
 
-    /** Sets whether superseded rows are left out. A delete may then miss its row, and an insert find one, without any fault. */
+    /** Sets whether superseded rows are skipped. It is then no fault if a delete finds no row, or an insert finds one. */
     void setNetted(boolean netted) {
         isNetted = netted;
     }
@@ -168,7 +168,7 @@ final class RowStatements {
         }
     }
 
-    /** Returns whether each delete has found its row. Only a {@link BulkWriter.Keyless} gets more than one row. */
+    /** Deletes rows by all their values, and returns whether each was found. Only a {@link BulkWriter.Keyless} gets more than one row at a time. */
     private boolean deleteByValues(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         return (first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless)
@@ -191,7 +191,7 @@ final class RowStatements {
         }
     }
 
-    /** Changes the rows that exist, and returns the inserts that are left. */
+    /** Updates or deletes rows that no unique key finds, by a search. Returns the upserts that have found no row, as inserts. */
     private List<SinkRow> search(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         var search = KeySearch.byKey(statements, first);
@@ -211,8 +211,8 @@ final class RowStatements {
     }
 
     /**
-     * Returns whether a table has left out a row without an error, as its trigger may. A driver that joins several rows in one statement does not
-     * tell. It returns true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
+     * Returns whether a table has ignored a row without an error, as its trigger may. A driver that joins several rows in one statement does not report this. The
+     * result is true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
      */
     boolean takeIgnoredRows(TableName table) {
         return ignoring.replace(table, false, true);
@@ -227,16 +227,16 @@ final class RowStatements {
         return failed;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     private boolean isSameStatement(SinkRow first, SinkRow row) {
         if (!first.deletesByValues()) {
-            // Each interim row has a target of its own.
+            // Targets are compared with equals too, since each interim row has its own instance.
             boolean areWhole = first.unavailable() == null && row.unavailable() == null;
             return row.action() == first.action()
                     && (row.target() == first.target()
                             || (areWhole && row.target().equals(first.target())));
         }
-        // A Keyless writer runs its inserts before its deletes, so it gets no insert that a key could refuse.
+        // A Keyless writer runs inserts before deletes, so only inserts without a key may join them.
         boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
         return mayJoin
                 && bulk instanceof BulkWriter.Keyless
@@ -262,7 +262,7 @@ final class RowStatements {
             case INSERT, UPSERT -> {
                 boolean inserts = first.action() == SinkRow.Action.INSERT;
                 String sql = inserts ? dialect.insertRow(target.table(), columns) : upsert(target);
-                // An upsert that has nothing to update leaves a present row alone.
+                // A count of 0 is no sign of a trigger if an upsert had no columns to update.
                 if (!statements.batch(sql, all, rows)
                         && (inserts || !target.otherColumns().stream().allMatch(TableColumn::identity))) {
                     ignoring.putIfAbsent(target.table(), false);

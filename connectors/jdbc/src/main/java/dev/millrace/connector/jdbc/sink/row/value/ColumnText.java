@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a column's values so that those that the database holds for equal have the same text.  */
+/** Converts a column's values to canonical text: values that the database treats as equal, such as 1.0 and 1.00, get the same text. */
 public final class ColumnText {
 
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
@@ -26,7 +26,7 @@ public final class ColumnText {
 
     private ColumnText() {}
 
-    /** Writes one of the driver's values, or the database's text of a value. */
+    /** Returns the canonical text of a value, which is the driver's object or the database's text for it. */
     public static String of(Dialect dialect, ColumnType type, Object value) {
         try {
             if (dialect.mixesTypes()) {
@@ -51,11 +51,11 @@ public final class ColumnText {
                 default -> type.isTemporal() ? time(value) : SqlText.canonical(value);
             };
         } catch (ValueException | NumberFormatException e) {
-            return text(value); // Such as a zero date, which has only this form.
+            return text(value); // A value such as a zero date has no other form.
         }
     }
 
-    /** Any column takes any type, and a float without a fraction may become a whole number. */
+    /** Returns the text in a database such as SQLite, where any column takes any type, and 2.0 may be stored as 2. */
     private static String ofAnyType(ColumnType type, Object value) throws ValueException {
         if (value instanceof Double number && Math.rint(number) == number && Math.abs(number) < 0x1p63) {
             return Long.toString(number.longValue());

@@ -12,8 +12,8 @@ import java.util.List;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The records and rows that are gathered to be sent together, singly or in blocks. Task's thread only. */
-final class Chunk {
+/** Gathers records and their rows, as single rows or as blocks of columns, until they are sent to the database together. Task's thread only. */
+final class WriteBuffer {
 
     private sealed interface Part {
         List<SinkRecord> records();
@@ -29,36 +29,36 @@ final class Chunk {
     private long heapBytes;
     private boolean hasDeletes;
 
-    /** The first block, while all parts are blocks with its target and action. */
+    /** The first block, as long as all parts are blocks with the same target and action; else null. */
     private @Nullable RowBlock model;
 
-    static Chunk of(List<Item> items) {
-        var chunk = new Chunk();
+    static WriteBuffer of(List<Item> items) {
+        var buffer = new WriteBuffer();
         List<SinkRecord> records = new ArrayList<>(items.size());
         for (Item item : items) {
             SinkRow row = item.row();
             records.add(item.record());
-            chunk.heapBytes += row == null ? SinkRow.RECORD_BYTES : row.heapBytes();
-            chunk.hasDeletes |= row != null && row.action() == SinkRow.Action.DELETE;
+            buffer.heapBytes += row == null ? SinkRow.RECORD_BYTES : row.heapBytes();
+            buffer.hasDeletes |= row != null && row.action() == SinkRow.Action.DELETE;
         }
         if (!items.isEmpty()) {
-            chunk.parts.add(new Singles(records, items));
+            buffer.parts.add(new Singles(records, items));
         }
 
-        chunk.size = items.size();
-        return chunk;
+        buffer.size = items.size();
+        return buffer;
     }
 
-    static Chunk of(ColumnarSinkRecords records, RowBlock rows) {
-        var chunk = new Chunk();
-        chunk.parts.add(new Block(records, rows));
-        chunk.size = rows.size();
-        chunk.model = rows;
-        chunk.heapBytes = rows.heapBytes();
-        return chunk;
+    static WriteBuffer of(ColumnarSinkRecords records, RowBlock rows) {
+        var buffer = new WriteBuffer();
+        buffer.parts.add(new Block(records, rows));
+        buffer.size = rows.size();
+        buffer.model = rows;
+        buffer.heapBytes = rows.heapBytes();
+        return buffer;
     }
 
-    void add(Chunk next) {
+    void add(WriteBuffer next) {
         model = isEmpty() ? next.model : staysColumnarWith(next) ? model : null;
         parts.addAll(next.parts);
         size += next.size;
@@ -79,8 +79,8 @@ final class Chunk {
         return model != null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
-    boolean staysColumnarWith(Chunk next) {
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
+    boolean staysColumnarWith(WriteBuffer next) {
         return model != null
                 && (next.isEmpty()
                         || (next.model != null
@@ -96,14 +96,14 @@ final class Chunk {
         return hasDeletes;
     }
 
-    /** Returns the items of a chunk without blocks. */
+    /** Returns the items of a buffer without blocks. */
     List<Item> items() {
         List<Item> items = new ArrayList<>(size);
         parts.forEach(part -> items.addAll(((Singles) part).items()));
         return items;
     }
 
-    /** Prepares to move the stored offsets past all records. Of a block, only the last record counts for that. */
+    /** Prepares to move the stored offsets past all buffered records. Of a block, only the last record's offset is needed. */
     Partitions.Move moveIn(Partitions partitions) {
         List<SinkRecord> ends = new ArrayList<>();
         for (Part part : parts) {
@@ -123,7 +123,6 @@ final class Chunk {
         }
     }
 
-    /** Returns the rows to send. */
     List<SinkRow> rows(NetChanges net) {
         if (model != null) {
             return new ColumnarRows(

@@ -7,15 +7,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mark at which a partition can't continue.
+ * A stored offset that does not fit its topic or table, so that its partition can't continue there.
  *
- * @param evidence the record that has shown it
- * @param otherTable the table of the mark, if the settings name another
- * @param hasWaitingRows whether some records before the mark are not written
+ * @param evidence the record that has revealed the mismatch
+ * @param otherTable the table that the offset was stored for, if the settings name another
+ * @param hasWaitingRows whether some records before the offset are not written
  */
-record StaleMark(
+record StaleOffset(
         Cause cause,
-        Mark mark,
+        StoredOffset offset,
         SinkRecord evidence,
         @Nullable String otherTable,
         boolean hasWaitingRows) {
@@ -25,7 +25,7 @@ record StaleMark(
         OTHER_TOPIC,
         /** The topic has the same id, and has lost its last records, as in a power failure. */
         LOST_RECORDS,
-        /** One of the two: the topic ends before the mark, and its id is unknown. */
+        /** The topic ends before the stored offset. Its id is unknown, so either of the causes above may apply. */
         SHORTER_TOPIC,
         OTHER_TABLE
     }
@@ -38,11 +38,11 @@ record StaleMark(
         return cause == Cause.OTHER_TOPIC || cause == Cause.SHORTER_TOPIC;
     }
 
-    /** Returns the cause and the remedy, for records that are inserted. */
+    /** Returns the cause and the remedy for the user, when writing the topic again would duplicate rows. */
     Text explain(String connector, String table) {
         String topic =
                 "topic " + partition().topic() + " partition " + partition().partition();
-        long last = mark.next() - 1;
+        long last = offset.next() - 1;
         String offsets = " /connectors/" + connector + "/offsets";
         Text again = Text.of(
                 "to write its records, empty table " + table + " and start again",
