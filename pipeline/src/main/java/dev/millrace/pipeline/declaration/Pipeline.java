@@ -66,7 +66,6 @@ public record Pipeline(
     public record Parallelism(int count, List<Text> limits) {
 
         public static final int MAX = 64;
-        public static final Parallelism ONE = new Parallelism(1, List.of());
     }
 
     /**

@@ -97,7 +97,7 @@ public final class ImagePublisher {
                 .collect(Collectors.toSet());
         Set<AclBinding> acls = new HashSet<>(before.clients().acls());
         acls.addAll(image.clients().acls());
-        return new ImageChange(before, image, topics, acls, true, true);
+        return new ImageChange(before, image, topics, acls, true);
     }
 
     private void publish(ImageChange change, boolean first) {

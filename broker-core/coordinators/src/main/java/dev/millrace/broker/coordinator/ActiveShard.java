@@ -95,11 +95,6 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
     }
 
     @Override
-    public int partition() {
-        return partition.partition();
-    }
-
-    @Override
     public void tell(C command) {
         partition.loop().execute(() -> {
             if (!stopped) {

@@ -7,8 +7,6 @@ package dev.millrace.broker.coordinator;
  */
 public interface ShardHandle<C> {
 
-    int partition();
-
     /**
      * Sends a command to the shard. Ignored if the shard was stopped or loaded again: a loaded shard starts its
      * unfinished work by itself. Any thread.

@@ -317,7 +317,6 @@ class CoordinatorRuntimeTest {
             loop.runAll();
 
             assertThat(sum()).isEqualTo(41);
-            assertThat(terms.get(0).partition()).isEqualTo(3);
         }
 
         @Test

@@ -516,7 +516,7 @@ public final class SimulatedDisk implements Disk {
                         capacity == Long.MAX_VALUE ? capacity : capacity - used() + Math.max(0, node.size - position);
                 if (bytes.length > room) {
                     put(position, Arrays.copyOf(bytes, (int) Math.max(0, room)));
-                    throw new DiskFullException("no room to write " + path);
+                    throw new DiskFullException("no room to write " + path, null);
                 }
                 put(position, bytes);
             }

@@ -48,10 +48,7 @@ public final class GeneratedPipeline {
      *
      * @param type null for that of the location
      */
-    public record Choices(@Nullable String type, Map<String, String> config) {
-
-        public static final Choices NONE = new Choices(null, Map.of());
-    }
+    public record Choices(@Nullable String type, Map<String, String> config) {}
 
     /** No argument can contain it. */
     private static final String MARK = "\0";

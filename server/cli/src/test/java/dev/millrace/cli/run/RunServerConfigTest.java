@@ -38,7 +38,7 @@ class RunServerConfigTest {
                 Pipeline.ShortForm.NONE,
                 null,
                 null,
-                Pipeline.Parallelism.ONE,
+                new Pipeline.Parallelism(1, List.of()),
                 List.of());
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(

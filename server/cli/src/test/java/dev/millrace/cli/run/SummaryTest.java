@@ -35,7 +35,7 @@ class SummaryTest {
                 Pipeline.ShortForm.NONE,
                 null,
                 null,
-                Pipeline.Parallelism.ONE,
+                new Pipeline.Parallelism(1, List.of()),
                 List.of());
     }
 

@@ -59,7 +59,7 @@ class ArgumentWordsTest {
     void names_arguments_and_options(Problem message, String worded) {
         var input = new GeneratedPipeline.Input(
                 Location.of("jdbc:h2:mem:a", Path.of(""), LocalPlugins.ends(List.of())),
-                GeneratedPipeline.Choices.NONE,
+                new GeneratedPipeline.Choices(null, Map.of()),
                 List.of(),
                 List.of(),
                 null,

@@ -34,7 +34,7 @@ class GeneratedPipelineTest {
         return new GeneratedPipeline(
                 new Input(
                         Location.of(from, folder, LocalPlugins.ends(List.of())),
-                        GeneratedPipeline.Choices.NONE,
+                        new GeneratedPipeline.Choices(null, Map.of()),
                         tables,
                         List.of(),
                         where,
@@ -44,7 +44,7 @@ class GeneratedPipelineTest {
                         null),
                 new Output(
                         Location.of(to, folder, LocalPlugins.ends(List.of())),
-                        GeneratedPipeline.Choices.NONE,
+                        new GeneratedPipeline.Choices(null, Map.of()),
                         null,
                         null));
     }

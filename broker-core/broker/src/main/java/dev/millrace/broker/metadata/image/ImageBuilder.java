@@ -179,7 +179,6 @@ public final class ImageBuilder {
                 after,
                 Collections.unmodifiableSet(changedTopics),
                 Collections.unmodifiableSet(changedAcls),
-                brokers != null,
                 configs != null);
     }
 

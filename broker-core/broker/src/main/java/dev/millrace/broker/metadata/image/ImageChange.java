@@ -11,7 +11,6 @@ import org.apache.kafka.common.acl.AclBinding;
  * @param changedTopics topics that were created, changed or deleted: they are in {@code after}, in {@code before}, or
  *     in both
  * @param changedAcls ACLs that were created, deleted or both; those that exist are in {@code after}
- * @param brokersChanged whether a broker registered or was removed
  * @param brokerConfigsChanged whether configs other than those of topics changed
  */
 public record ImageChange(
@@ -19,7 +18,6 @@ public record ImageChange(
         ClusterImage after,
         Set<Uuid> changedTopics,
         Set<AclBinding> changedAcls,
-        boolean brokersChanged,
         boolean brokerConfigsChanged) {
 
     /** Counts the partitions that have got a leader which may lack committed records (KIP-704). */

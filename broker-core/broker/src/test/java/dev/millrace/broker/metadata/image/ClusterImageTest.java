@@ -84,7 +84,6 @@ class ClusterImageTest {
                 new MetadataEvent.ProducerIdsAllocated(1, 1000));
 
         assertThat(change.changedTopics()).isEqualTo(Set.of(id(1), id(3), id(4)));
-        assertThat(change.brokersChanged()).isFalse();
     }
 
     @Test
@@ -127,9 +126,8 @@ class ClusterImageTest {
     @Test
     void replaces_the_registration_of_a_restarted_broker() {
         apply(ClusterSamples.broker(1, null));
-        ImageChange change = apply(ClusterSamples.broker(1, "rack"));
+        apply(ClusterSamples.broker(1, "rack"));
 
-        assertThat(change.brokersChanged()).isTrue();
         assertThat(image.brokers()).extracting(BrokerImage::rack).containsExactly("rack");
     }
 

@@ -106,7 +106,7 @@ final class TestGroupCoordinator {
         ClusterImage before = controller.image();
         controller.apply(new MetadataEvent.TopicDeleted(id));
         new TopicChangeListener(host)
-                .onImage(new ImageChange(before, controller.image(), Set.of(id), Set.of(), false, false), () -> {});
+                .onImage(new ImageChange(before, controller.image(), Set.of(id), Set.of(), false), () -> {});
         loop.runAll();
     }
 

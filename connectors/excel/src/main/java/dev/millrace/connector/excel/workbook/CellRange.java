@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record CellRange(int firstRow, int firstColumn, int lastRow, int lastColumn) {
 
     private static final int OPEN = Integer.MAX_VALUE;
-    public static final CellRange ALL = new CellRange(0, 0, OPEN, OPEN);
 
     private static final String CORNER = "([A-Z]{1,3})?([1-9]\\d{0,6})?";
     private static final Pattern RANGE = Pattern.compile(CORNER + "(?::" + CORNER + ")?");

@@ -5,11 +5,6 @@ import dev.millrace.broker.coordinator.group.Groups;
 /** The group was deleted. Durable: a tombstone of the {@code ConsumerGroupMetadata} record. */
 record ConsumerGroupDeleted(String groupId) implements ConsumerGroupEvent {
 
-    @Override
-    public boolean createsGroup() {
-        return false;
-    }
-
     /** If the group still has offsets, a group that only commits takes its place. */
     @Override
     public void applyTo(Groups groups) {

@@ -47,9 +47,7 @@ public interface SourceFormat {
     RecordShape describe(List<Location> files) throws IOException;
 
     /** Returns the fields of the last {@link #describe} in which no value has shown a type. */
-    default List<String> untypedFields() {
-        return List.of();
-    }
+    List<String> untypedFields();
 
     /** Notes that the result of {@link #describe} stands for an input without rows. */
     default void onEmptyInput() {}
