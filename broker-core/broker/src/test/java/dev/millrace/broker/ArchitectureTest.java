@@ -167,6 +167,8 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + ".request.*..")
             .and()
             .areAssignableTo(ApiHandler.class)
+            .and()
+            .areNotInterfaces()
             .should()
             .notBePublic();
 

@@ -1,11 +1,9 @@
 package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.metadata.image.BrokerImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -20,7 +18,7 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
 
 /** Handles DescribeQuorum (key 55): lists the voters of the metadata log. This node is the only one. */
 record DescribeQuorumHandler(BrokerContext context)
-        implements ApiHandler<DescribeQuorumRequest, DescribeQuorumResponseData> {
+        implements AdminHandler<DescribeQuorumRequest, DescribeQuorumResponseData> {
 
     /** The first version that identifies voters by directory and lists the nodes' addresses (KIP-853). */
     private static final short DIRECTORIES_VERSION_MIN = 2;
@@ -28,11 +26,6 @@ record DescribeQuorumHandler(BrokerContext context)
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_QUORUM;
-    }
-
-    @Override
-    public AccessRule<DescribeQuorumRequest, DescribeQuorumResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package dev.millrace.broker.request.cluster;
 
-import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
@@ -33,15 +32,10 @@ final class RaftVoterApis {
         return clusterId != null && !clusterId.equals(context.image().clusterId());
     }
 
-    private record Add(BrokerContext context) implements ApiHandler<AddRaftVoterRequest, AddRaftVoterResponseData> {
+    private record Add(BrokerContext context) implements AdminHandler<AddRaftVoterRequest, AddRaftVoterResponseData> {
         @Override
         public ApiKeys key() {
             return ApiKeys.ADD_RAFT_VOTER;
-        }
-
-        @Override
-        public AccessRule<AddRaftVoterRequest, AddRaftVoterResponseData> rule() {
-            return AdminRules.of(key(), context::image);
         }
 
         @Override
@@ -63,15 +57,10 @@ final class RaftVoterApis {
     }
 
     private record Remove(BrokerContext context)
-            implements ApiHandler<RemoveRaftVoterRequest, RemoveRaftVoterResponseData> {
+            implements AdminHandler<RemoveRaftVoterRequest, RemoveRaftVoterResponseData> {
         @Override
         public ApiKeys key() {
             return ApiKeys.REMOVE_RAFT_VOTER;
-        }
-
-        @Override
-        public AccessRule<RemoveRaftVoterRequest, RemoveRaftVoterResponseData> rule() {
-            return AdminRules.of(key(), context::image);
         }
 
         @Override

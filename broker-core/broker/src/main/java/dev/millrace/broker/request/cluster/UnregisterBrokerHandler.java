@@ -1,10 +1,8 @@
 package dev.millrace.broker.request.cluster;
 
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -17,16 +15,11 @@ import org.apache.kafka.common.requests.UnregisterBrokerRequest;
  * broker is the only one and is running.
  */
 record UnregisterBrokerHandler(BrokerContext context)
-        implements ApiHandler<UnregisterBrokerRequest, UnregisterBrokerResponseData> {
+        implements AdminHandler<UnregisterBrokerRequest, UnregisterBrokerResponseData> {
 
     @Override
     public ApiKeys key() {
         return ApiKeys.UNREGISTER_BROKER;
-    }
-
-    @Override
-    public AccessRule<UnregisterBrokerRequest, UnregisterBrokerResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

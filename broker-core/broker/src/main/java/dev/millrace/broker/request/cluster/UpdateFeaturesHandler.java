@@ -1,12 +1,10 @@
 package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.metadata.command.UpdateFeatures;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles UpdateFeatures (key 57; KIP-584, KIP-778). */
 record UpdateFeaturesHandler(BrokerContext context)
-        implements ApiHandler<UpdateFeaturesRequest, UpdateFeaturesResponseData> {
+        implements AdminHandler<UpdateFeaturesRequest, UpdateFeaturesResponseData> {
 
     /** The first version whose response has no results per feature, because the update is all or nothing. */
     private static final short WITHOUT_RESULTS = 2;
@@ -29,11 +27,6 @@ record UpdateFeaturesHandler(BrokerContext context)
     @Override
     public ApiKeys key() {
         return ApiKeys.UPDATE_FEATURES;
-    }
-
-    @Override
-    public AccessRule<UpdateFeaturesRequest, UpdateFeaturesResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

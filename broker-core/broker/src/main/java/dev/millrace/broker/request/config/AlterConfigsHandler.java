@@ -1,12 +1,10 @@
 package dev.millrace.broker.request.config;
 
 import dev.millrace.broker.metadata.command.AlterConfigs;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +20,12 @@ import org.apache.kafka.common.requests.AlterConfigsRequest;
 /**
  * Handles AlterConfigs (key 33), for older clients. Configs that the request does not name are reset to their defaults.
  */
-record AlterConfigsHandler(BrokerContext context) implements ApiHandler<AlterConfigsRequest, AlterConfigsResponseData> {
+record AlterConfigsHandler(BrokerContext context)
+        implements AdminHandler<AlterConfigsRequest, AlterConfigsResponseData> {
 
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_CONFIGS;
-    }
-
-    @Override
-    public AccessRule<AlterConfigsRequest, AlterConfigsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -1,12 +1,10 @@
 package dev.millrace.broker.request.config;
 
 import dev.millrace.broker.metadata.command.AlterConfigs;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,16 +21,11 @@ import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 
 /** Handles IncrementalAlterConfigs (key 44): sets and deletes configs, and adds and removes items of list configs. */
 record IncrementalAlterConfigsHandler(BrokerContext context)
-        implements ApiHandler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponseData> {
+        implements AdminHandler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponseData> {
 
     @Override
     public ApiKeys key() {
         return ApiKeys.INCREMENTAL_ALTER_CONFIGS;
-    }
-
-    @Override
-    public AccessRule<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -3,11 +3,9 @@ package dev.millrace.broker.request.replica;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.HashSet;
 import java.util.List;
@@ -31,16 +29,11 @@ import org.jspecify.annotations.Nullable;
  * already has the partition, so valid requests succeed at once.
  */
 record AlterPartitionReassignmentsHandler(BrokerContext context)
-        implements ApiHandler<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponseData> {
+        implements AdminHandler<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponseData> {
 
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_PARTITION_REASSIGNMENTS;
-    }
-
-    @Override
-    public AccessRule<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -1,11 +1,9 @@
 package dev.millrace.broker.request.replica;
 
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
@@ -20,16 +18,12 @@ import org.apache.kafka.common.requests.ElectLeadersRequest;
  * Handles ElectLeaders (key 43). In a single-node cluster every partition is led by its preferred and only replica, so
  * the result is always ELECTION_NOT_NEEDED. A request for all partitions omits such partitions.
  */
-record ElectLeadersHandler(BrokerContext context) implements ApiHandler<ElectLeadersRequest, ElectLeadersResponseData> {
+record ElectLeadersHandler(BrokerContext context)
+        implements AdminHandler<ElectLeadersRequest, ElectLeadersResponseData> {
 
     @Override
     public ApiKeys key() {
         return ApiKeys.ELECT_LEADERS;
-    }
-
-    @Override
-    public AccessRule<ElectLeadersRequest, ElectLeadersResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

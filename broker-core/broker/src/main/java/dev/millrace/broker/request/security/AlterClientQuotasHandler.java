@@ -1,12 +1,10 @@
 package dev.millrace.broker.request.security;
 
 import dev.millrace.broker.metadata.command.AlterClientQuotas;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,16 +21,11 @@ import org.apache.kafka.common.requests.AlterClientQuotasRequest;
 
 /** Handles AlterClientQuotas (key 49): sets and removes the quotas of users, client ids and IP addresses. */
 record AlterClientQuotasHandler(BrokerContext context)
-        implements ApiHandler<AlterClientQuotasRequest, AlterClientQuotasResponseData> {
+        implements AdminHandler<AlterClientQuotasRequest, AlterClientQuotasResponseData> {
 
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_CLIENT_QUOTAS;
-    }
-
-    @Override
-    public AccessRule<AlterClientQuotasRequest, AlterClientQuotasResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -1,12 +1,10 @@
 package dev.millrace.broker.request.security;
 
 import dev.millrace.broker.metadata.command.AlterScramCredentials;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -34,18 +32,13 @@ import org.jspecify.annotations.Nullable;
  * can't log in (RFC 5802).
  */
 record AlterUserScramCredentialsHandler(BrokerContext context)
-        implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseData> {
+        implements AdminHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseData> {
 
     private static final int ITERATIONS_MAX = 16_384;
 
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_USER_SCRAM_CREDENTIALS;
-    }
-
-    @Override
-    public AccessRule<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

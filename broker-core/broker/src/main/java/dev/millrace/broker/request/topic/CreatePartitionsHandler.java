@@ -2,12 +2,10 @@ package dev.millrace.broker.request.topic;
 
 import dev.millrace.broker.metadata.command.CreatePartitions;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,7 @@ import org.apache.kafka.common.requests.CreatePartitionsResponse;
 
 /** Handles CreatePartitions (key 37). The response is sent when the new partitions accept records. */
 record CreatePartitionsHandler(BrokerContext context)
-        implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponseData> {
+        implements AdminHandler<CreatePartitionsRequest, CreatePartitionsResponseData> {
 
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
     private static final short STRICT_QUOTA_VERSION_MIN = 3;
@@ -30,11 +28,6 @@ record CreatePartitionsHandler(BrokerContext context)
     @Override
     public ApiKeys key() {
         return ApiKeys.CREATE_PARTITIONS;
-    }
-
-    @Override
-    public AccessRule<CreatePartitionsRequest, CreatePartitionsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

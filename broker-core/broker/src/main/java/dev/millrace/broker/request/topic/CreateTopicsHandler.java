@@ -6,13 +6,11 @@ import dev.millrace.broker.metadata.command.CreateTopics;
 import dev.millrace.broker.metadata.config.BrokerConfigLayers;
 import dev.millrace.broker.metadata.config.ConfigValue;
 import dev.millrace.broker.metadata.config.TopicConfigs;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.ConfigSources;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +27,8 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Handles CreateTopics (key 19). The response is sent when the new partitions accept records. */
-record CreateTopicsHandler(BrokerContext context) implements ApiHandler<CreateTopicsRequest, CreateTopicsResponseData> {
+record CreateTopicsHandler(BrokerContext context)
+        implements AdminHandler<CreateTopicsRequest, CreateTopicsResponseData> {
 
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
     private static final short STRICT_QUOTA_VERSION_MIN = 6;
@@ -37,11 +36,6 @@ record CreateTopicsHandler(BrokerContext context) implements ApiHandler<CreateTo
     @Override
     public ApiKeys key() {
         return ApiKeys.CREATE_TOPICS;
-    }
-
-    @Override
-    public AccessRule<CreateTopicsRequest, CreateTopicsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -2,12 +2,10 @@ package dev.millrace.broker.request.topic;
 
 import dev.millrace.broker.metadata.command.DeleteTopics;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
-import dev.millrace.broker.request.rule.AdminRules;
+import dev.millrace.broker.request.rule.AdminHandler;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +21,8 @@ import org.apache.kafka.common.requests.DeleteTopicsResponse;
  * Handles DeleteTopics (key 20). The response is sent when the partitions are closed and their directories renamed; the
  * files are deleted later.
  */
-record DeleteTopicsHandler(BrokerContext context) implements ApiHandler<DeleteTopicsRequest, DeleteTopicsResponseData> {
+record DeleteTopicsHandler(BrokerContext context)
+        implements AdminHandler<DeleteTopicsRequest, DeleteTopicsResponseData> {
 
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
     private static final short STRICT_QUOTA_VERSION_MIN = 5;
@@ -31,11 +30,6 @@ record DeleteTopicsHandler(BrokerContext context) implements ApiHandler<DeleteTo
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_TOPICS;
-    }
-
-    @Override
-    public AccessRule<DeleteTopicsRequest, DeleteTopicsResponseData> rule() {
-        return AdminRules.of(key(), context::image);
     }
 
     @Override
