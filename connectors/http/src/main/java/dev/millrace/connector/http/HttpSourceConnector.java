@@ -14,7 +14,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Reads the rows of a web API that answers in JSON. */
-public final class HttpSourceConnector extends OneTaskSource {
+public final class HttpSourceConnector extends JsonSource {
 
     @Override
     ConfigDef definition() {
@@ -22,8 +22,9 @@ public final class HttpSourceConnector extends OneTaskSource {
     }
 
     @Override
-    void check(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         new SourceConfig(settings);
+        return settings;
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Takes the events that other services post to the server's route for web hooks. */
-public final class WebhookSourceConnector extends OneTaskSource {
+public final class WebhookSourceConnector extends JsonSource {
 
     @Override
     ConfigDef definition() {
@@ -18,8 +18,9 @@ public final class WebhookSourceConnector extends OneTaskSource {
     }
 
     @Override
-    void check(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         new HookConfig(settings);
+        return settings;
     }
 
     @Override

@@ -2,24 +2,18 @@ package dev.millrace.connector.iceberg;
 
 import dev.millrace.connector.iceberg.config.SourceConfig;
 import dev.millrace.connector.iceberg.source.SourceTables;
-import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.OneTaskSource;
 import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.Table;
-import dev.millrace.rows.contract.TableSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.source.ExactlyOnceSupport;
-import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Reads a snapshot of each Iceberg table, and then the rows that are appended, exactly once. */
-public final class IcebergSourceConnector extends SourceConnector implements TableSource {
-
-    private Map<String, String> properties = Map.of();
+public final class IcebergSourceConnector extends OneTaskSource {
 
     @Override
     public ConfigDef config() {
@@ -27,31 +21,13 @@ public final class IcebergSourceConnector extends SourceConnector implements Tab
     }
 
     @Override
-    public Config validate(Map<String, String> settings) {
-        return SettingException.validate(config(), settings, SourceConfig::new);
-    }
-
-    @Override
-    public void start(Map<String, String> settings) {
-        properties = new SourceConfig(settings).given();
+    protected Map<String, String> checked(Map<String, String> settings) {
+        return new SourceConfig(settings).given();
     }
 
     @Override
     public Class<? extends Task> taskClass() {
         return IcebergSourceTask.class;
-    }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return List.of(properties);
-    }
-
-    @Override
-    public void stop() {}
-
-    @Override
-    public ExactlyOnceSupport exactlyOnceSupport(Map<String, String> settings) {
-        return ExactlyOnceSupport.SUPPORTED;
     }
 
     @Override
