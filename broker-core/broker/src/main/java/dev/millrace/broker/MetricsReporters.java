@@ -92,11 +92,8 @@ final class MetricsReporters implements TelemetryReceivers, AutoCloseable {
         if (reporters.isEmpty()) {
             return;
         }
-        ownThread = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "millrace-reporters");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ownThread = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name("millrace-reporters").daemon().factory());
         executor = ownThread;
         Map<String, Object> labels = new HashMap<>();
         labels.put("kafka.cluster.id", clusterId);

@@ -30,11 +30,8 @@ public final class AuditLog {
     private static final Map<Kind, LongAdder> COUNTS = new ConcurrentHashMap<>();
 
     /** Starts its thread with the first line. */
-    private static final ScheduledExecutorService WRITER = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "millrace-audit");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledExecutorService WRITER = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("millrace-audit").daemon().factory());
 
     /** The thing that was refused. */
     public enum Kind {

@@ -3,6 +3,7 @@ package dev.millrace.broker.network;
 import dev.millrace.broker.audit.AuditLog;
 import dev.millrace.broker.network.memory.FrameReader;
 import dev.millrace.broker.network.tls.TlsHandler;
+import dev.millrace.rows.Causes;
 import io.netty.channel.Channel;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -113,13 +114,9 @@ final class AcceptedTls implements TlsHandler.Owner {
     }
 
     private static boolean isAboutCertificate(SSLException failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException) {
-                return true;
-            }
-        }
         // The JDK has no type for a missing certificate.
-        return String.valueOf(failure.getMessage()).contains("Empty client certificate chain");
+        return Causes.include(failure, CertificateException.class)
+                || String.valueOf(failure.getMessage()).contains("Empty client certificate chain");
     }
 
     @Override

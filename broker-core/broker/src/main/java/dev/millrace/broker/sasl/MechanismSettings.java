@@ -1,6 +1,7 @@
 package dev.millrace.broker.sasl;
 
 import dev.millrace.broker.config.SecuritySettings;
+import dev.millrace.rows.Causes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -114,10 +115,7 @@ final class MechanismSettings {
 
     /** Returns the first line of the message of an error's deepest cause. */
     static String rootMessage(Throwable error) {
-        Throwable root = error;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = Causes.of(error).toList().getLast();
         String message = root.getMessage();
         return message == null ? root.toString() : message.lines().findFirst().orElse("");
     }

@@ -5,7 +5,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,13 +26,13 @@ public final class DiskPool implements Executor, AutoCloseable {
 
     public DiskPool(int threadsMax, FatalErrorHandler fatal) {
         this.fatal = fatal;
-        AtomicInteger made = new AtomicInteger();
         this.threads = new ThreadPoolExecutor(
-                threadsMax, threadsMax, IDLE_SECONDS_MAX, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "millrace-disk-" + made.getAndIncrement());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                threadsMax,
+                threadsMax,
+                IDLE_SECONDS_MAX,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().name("millrace-disk-", 0).daemon().factory());
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -150,18 +150,13 @@ public final class TcpProxy implements Connection, AutoCloseable {
     }
 
     private static Thread start(String name, Loop loop) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        loop.run();
-                    } catch (IOException | InterruptedException e) {
-                        // The connection has ended, which is what the proxy is for. Both its sockets are closed.
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                "contract-proxy-" + name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Thread.ofPlatform().name("contract-proxy-" + name).daemon().start(() -> {
+            try {
+                loop.run();
+            } catch (IOException | InterruptedException e) {
+                // The connection has ended, which is what the proxy is for. Both its sockets are closed.
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 }

@@ -17,11 +17,9 @@ final class WorkerThread implements AutoCloseable {
 
     WorkerThread(String name, Duration patience) {
         this.patience = patience;
-        this.thread = Executors.newSingleThreadExecutor(code -> {
-            Thread created = new Thread(code, "contract-" + name);
-            created.setDaemon(true); // A connector that hangs must not keep the test run from its end.
-            return created;
-        });
+        // A connector that hangs must not keep the test run from its end.
+        this.thread = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name("contract-" + name).daemon().factory());
     }
 
     /** @param promise the sentence that a failure or a delay of the code breaks */

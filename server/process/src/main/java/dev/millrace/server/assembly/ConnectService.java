@@ -103,9 +103,7 @@ class ConnectService {
             worker.hold();
         }
         if (mayHavePeers() || broker.hasTopic(workerConfig.configTopic().name())) {
-            var resume = new Thread(this::resume, "connect-resume");
-            resume.setDaemon(true);
-            resume.start();
+            Thread.ofPlatform().name("connect-resume").daemon().start(this::resume);
         }
     }
 

@@ -196,9 +196,7 @@ public final class MillraceServer implements AutoCloseable {
      * themselves, and have nothing to save.
      */
     public void abandon(long timeoutMs) throws InterruptedException {
-        var closing = new Thread(this::close, "close");
-        closing.setDaemon(true);
-        closing.start();
+        Thread closing = Thread.ofPlatform().name("close").daemon().start(this::close);
         closing.join(timeoutMs);
     }
 

@@ -36,9 +36,7 @@ public final class Recorder implements AutoCloseable {
     }
 
     public void start() {
-        var thread = new Thread(new Lasting(this::run), "millrace-history");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("millrace-history").daemon().start(new Lasting(this::run));
     }
 
     private void run() {

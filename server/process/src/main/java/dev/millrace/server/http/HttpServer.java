@@ -101,9 +101,10 @@ public final class HttpServer implements AutoCloseable {
         Selector selector = Selector.open();
         firstConnection = selector;
         socket.register(selector, SelectionKey.OP_ACCEPT);
-        var thread = new Thread(() -> awaitConnection(selector, allowedHosts, routes), "millrace-http-start");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform()
+                .name("millrace-http-start")
+                .daemon()
+                .start(() -> awaitConnection(selector, allowedHosts, routes));
     }
 
     /** The connection stays in the socket's backlog until Undertow accepts it. */

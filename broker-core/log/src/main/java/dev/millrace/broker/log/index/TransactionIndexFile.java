@@ -8,7 +8,7 @@ import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
+import org.apache.kafka.common.utils.Crc32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,7 @@ public final class TransactionIndexFile {
             return bytes.hasRemaining() ? null : new AbortedTransactions.Entry[0];
         }
         long[] sums = ChecksummedNumbers.read(disk, checksumPath, CHECKSUM_HEADER, 2);
-        if (sums == null || sums[0] != bytes.remaining() || sums[1] != checksum(bytes)) {
+        if (sums == null || sums[0] != bytes.remaining() || sums[1] != Crc32C.compute(bytes, 0, bytes.remaining())) {
             return null;
         }
         AbortedTransactions.Entry[] entries = new AbortedTransactions.Entry[bytes.remaining() / ENTRY_BYTES];
@@ -66,7 +66,7 @@ public final class TransactionIndexFile {
     /** @param from the index of the first entry that is not in the file yet */
     public void write(AbortedTransactions.Entry[] entries, int from) throws IOException {
         ByteBuffer bytes = encode(entries);
-        long checksum = checksum(bytes);
+        long checksum = Crc32C.compute(bytes, 0, bytes.remaining());
         long size = bytes.remaining();
         long keep = (long) from * ENTRY_BYTES;
         try (DiskFile file = disk.open(path, true)) {
@@ -100,11 +100,5 @@ public final class TransactionIndexFile {
                     .putLong(entry.lastStableOffset());
         }
         return bytes.flip();
-    }
-
-    private static long checksum(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.duplicate());
-        return crc.getValue();
     }
 }

@@ -34,11 +34,8 @@ final class TopicWriter implements AutoCloseable {
     private final SchemaTopic topic;
     private final TopicReader reader;
     private final Replay replay;
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-        var thread = new Thread(task, "schemas-writer-idle");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("schemas-writer-idle").daemon().factory());
 
     /** Guards the fields below. */
     private final ReentrantLock lock = new ReentrantLock(true);
