@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect.history;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
@@ -8,7 +9,6 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,15 +33,7 @@ final class VersionHashes {
     private static final byte[] TEXT_MARK = {'"'};
     private static final byte[] NO_MARK = {};
 
-    private final MessageDigest digest;
-
-    VersionHashes() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each JVM has SHA-256", e);
-        }
-    }
+    private final MessageDigest digest = MessageDigests.sha256();
 
     /** The name of a key's only column does not count, so it may be renamed. */
     String ofKey(Struct key) {

@@ -1,6 +1,7 @@
 package dev.millrace.cli.plugin;
 
 import dev.millrace.connect.plugin.FetchedLibraries;
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.contract.Library;
 import dev.millrace.server.UserError;
 import java.io.IOException;
@@ -11,8 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
@@ -63,7 +62,7 @@ public record LibraryCache(
             Path found = resolver.jar(
                     new Resolver.Request(artifact, List.of(), settings), Files.createDirectory(scratch), progress);
             Path copy = scratch.resolve(jar.getFileName());
-            var digest = MessageDigest.getInstance("SHA-256");
+            var digest = MessageDigests.sha256();
             try (OutputStream out = new DigestOutputStream(Files.newOutputStream(copy), digest)) {
                 Files.copy(found, out);
             }
@@ -72,8 +71,6 @@ public record LibraryCache(
             }
             PluginFolder.force(copy);
             return Files.move(copy, jar, StandardCopyOption.ATOMIC_MOVE);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         } finally {
             Utils.delete(scratch.toFile());
         }

@@ -2,12 +2,11 @@ package dev.millrace.server.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.server.config.LoginSettings;
 import dev.millrace.server.login.LoginThrottle.Source;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -256,13 +255,8 @@ public final class Logins {
         } else {
             text = ((Credential.Certificate) credential).principal().toString();
         }
-        try {
-            byte[] salted = (salt + credential.kind() + text).getBytes(UTF_8);
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(salted));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256", e);
-        }
+        byte[] salted = (salt + credential.kind() + text).getBytes(UTF_8);
+        return Base64.getEncoder().encodeToString(MessageDigests.sha256().digest(salted));
     }
 
     private String randomText() {

@@ -1,12 +1,12 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +16,10 @@ final class IdentifyOperator extends StatefulOperator {
 
     private static final int HASH_BYTES = 16;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = MessageDigests.sha256();
 
     IdentifyOperator(OperatorSetup setup, RelationStep.Identify step) {
         super(setup, step);
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256.", e);
-        }
     }
 
     @Override

@@ -1,11 +1,10 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.Conversions;
 import dev.millrace.rows.value.Unicode;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -221,11 +220,7 @@ final class TextFunctions {
     }
 
     private static byte[] digest(String algorithm, Object value) {
-        try {
-            return MessageDigest.getInstance(algorithm).digest(bytes(value));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return MessageDigests.of(algorithm).digest(bytes(value));
     }
 
     private static Binding.Unary<Object> coding(String format) throws ValueException {

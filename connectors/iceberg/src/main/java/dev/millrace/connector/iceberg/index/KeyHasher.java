@@ -2,9 +2,9 @@ package dev.millrace.connector.iceberg.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.MessageDigests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,16 +17,8 @@ public final class KeyHasher {
 
     static final int VERSION = 1;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = MessageDigests.sha256();
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
-
-    public KeyHasher() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     public KeyEntry entry(@Nullable Object[] key, long change) {
         for (Object part : key) {

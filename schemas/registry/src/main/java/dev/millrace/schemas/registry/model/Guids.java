@@ -3,9 +3,9 @@ package dev.millrace.schemas.registry.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.rows.MessageDigests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +22,9 @@ public final class Guids {
             List.of("name", "doc", "kind", "mode", "type", "tags", "params", "expr", "onSuccess", "onFailure");
     private static final byte PRESENT = 1;
 
-    private final MessageDigest md5;
+    private final MessageDigest md5 = MessageDigests.of("MD5");
 
-    private Guids() {
-        try {
-            md5 = MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no MD5", e);
-        }
-    }
+    private Guids() {}
 
     public static UUID of(Definition definition) {
         var guids = new Guids();
