@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.authorizer.Authorizer;
 
 /** Creates and starts the plugin in authorizer.class.name. */
@@ -34,15 +33,8 @@ final class AuthorizerPlugin {
         PluginClass<Authorizer> type =
                 new PluginClass<>(SETTING, config.configured().getOrDefault(SETTING, ""), Authorizer.class);
         requireNoEarlyClients(config, type);
-        Authorizer plugin = type.instantiate();
-        try {
-            type.configure(plugin, config.all());
-        } catch (ConfigException e) {
-            Utils.closeQuietly(plugin, SETTING);
-            throw e;
-        }
         return new NodeAuthorizer(
-                plugin,
+                type.create(config.all()),
                 config.configured().getOrDefault(SUPER_USERS, ""),
                 cause -> onFailure.accept(SETTING + "=" + type.name() + ": the authorizer has failed: " + cause));
     }

@@ -1,7 +1,6 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.request.telemetry.TelemetryReceivers;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.metrics.JmxReporter;
 import org.apache.kafka.common.metrics.KafkaMetricsContext;
@@ -23,7 +21,6 @@ import org.apache.kafka.server.telemetry.ClientTelemetry;
 import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporterProvider;
-import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 import org.apache.kafka.server.telemetry.ClientTelemetryReceiver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,16 +147,16 @@ final class MetricsReporters implements TelemetryReceivers, AutoCloseable {
     }
 
     @Override
-    public void receive(Sender sender, ClientTelemetryPayload payload, int pushIntervalMs) {
+    public void receive(Sender sender, Payload payload, int pushIntervalMs) {
         TelemetryRequestContext context = new TelemetryRequestContext(
                 sender, config.listeners().protocolOf(sender.peer().listener()));
         RuntimeException failure = null;
         for (ClientTelemetryReceiver receiver : receivers) {
-            failure = attempt(() -> receiver.exportMetrics(context, Payload.of(payload)), failure);
+            failure = attempt(() -> receiver.exportMetrics(context, payload.duplicate()), failure);
         }
         for (ClientTelemetryExporter exporter : exporters) {
             Interval interval = new Interval(pushIntervalMs, context);
-            failure = attempt(() -> exporter.exportMetrics(interval, Payload.of(payload)), failure);
+            failure = attempt(() -> exporter.exportMetrics(interval, payload.duplicate()), failure);
         }
         if (failure != null) {
             throw failure;
@@ -182,19 +179,6 @@ final class MetricsReporters implements TelemetryReceivers, AutoCloseable {
 
     private record Interval(int pushIntervalMs, AuthorizableRequestContext authorizableRequestContext)
             implements ClientTelemetryContext {}
-
-    /** Has its own buffer, because readers move the position. */
-    private record Payload(Uuid clientInstanceId, boolean isTerminating, String contentType, ByteBuffer data)
-            implements ClientTelemetryPayload {
-
-        static Payload of(ClientTelemetryPayload payload) {
-            return new Payload(
-                    payload.clientInstanceId(),
-                    payload.isTerminating(),
-                    payload.contentType(),
-                    payload.data().duplicate());
-        }
-    }
 
     /** Stops the plugins' thread and closes the plugins. Idempotent. */
     @Override

@@ -39,15 +39,7 @@ final class OperatorPolicies implements AutoCloseable {
         if (name == null || name.isEmpty()) {
             return null;
         }
-        PluginClass<T> plugin = new PluginClass<>(setting, name, type);
-        T policy = plugin.instantiate();
-        try {
-            plugin.configure(policy, config.all());
-        } catch (ConfigException e) {
-            Utils.closeQuietly(policy, setting);
-            throw e;
-        }
-        return policy;
+        return new PluginClass<>(setting, name, type).create(config.all());
     }
 
     Policies policies() {

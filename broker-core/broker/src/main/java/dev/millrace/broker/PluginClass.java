@@ -13,7 +13,7 @@ import org.apache.kafka.common.utils.Utils;
  * @param name the class name
  * @param type the interface that the class must implement
  */
-record PluginClass<T extends Configurable>(String setting, String name, Class<T> type) {
+record PluginClass<T extends Configurable & AutoCloseable>(String setting, String name, Class<T> type) {
 
     /**
      * Creates an instance.
@@ -46,6 +46,18 @@ record PluginClass<T extends Configurable>(String setting, String name, Class<T>
         } catch (RuntimeException | LinkageError e) {
             throw refused("can't be configured: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns a configured instance. An instance that rejects the settings is closed. */
+    T create(Map<String, String> settings) {
+        T plugin = instantiate();
+        try {
+            configure(plugin, settings);
+        } catch (ConfigException e) {
+            Utils.closeQuietly(plugin, setting);
+            throw e;
+        }
+        return plugin;
     }
 
     ConfigException refused(String reason, Throwable cause) {

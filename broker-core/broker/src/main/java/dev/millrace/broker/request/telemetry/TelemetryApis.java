@@ -6,6 +6,7 @@ import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.DisconnectListener;
+import dev.millrace.broker.request.telemetry.TelemetryReceivers.Payload;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.GetTelemetrySubscriptionsRequest;
 import org.apache.kafka.common.requests.PushTelemetryRequest;
-import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,9 +105,6 @@ public final class TelemetryApis {
     private static void answer(ResponseCallback<PushTelemetryResponseData> callback, Errors error) {
         callback.answer(new PushTelemetryResponseData().setErrorCode(error.code()));
     }
-
-    private record Payload(Uuid clientInstanceId, boolean isTerminating, String contentType, ByteBuffer data)
-            implements ClientTelemetryPayload {}
 
     private Errors deliver(ApiRequest<PushTelemetryRequest> request, int intervalMs) {
         PushTelemetryRequestData pushed = request.body().data();

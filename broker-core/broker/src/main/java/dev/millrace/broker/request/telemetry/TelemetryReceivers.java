@@ -1,7 +1,9 @@
 package dev.millrace.broker.request.telemetry;
 
 import dev.millrace.broker.request.ApiRequest;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 
 /** Port to the plugins that receive client metrics (KIP-714). Plugins may block or throw. */
@@ -20,8 +22,18 @@ public interface TelemetryReceivers {
      * @param pushIntervalMs the client's push interval
      * @throws RuntimeException when a receiver fails
      */
-    void receive(Sender sender, ClientTelemetryPayload payload, int pushIntervalMs);
+    void receive(Sender sender, Payload payload, int pushIntervalMs);
 
     /** The request that carried the metrics. */
     record Sender(ApiRequest.Peer peer, String clientId, int requestType, int requestVersion, int correlationId) {}
+
+    /** The metrics of one push. */
+    record Payload(Uuid clientInstanceId, boolean isTerminating, String contentType, ByteBuffer data)
+            implements ClientTelemetryPayload {
+
+        /** Returns a payload with its own buffer, because readers move the position. */
+        public Payload duplicate() {
+            return new Payload(clientInstanceId, isTerminating, contentType, data.duplicate());
+        }
+    }
 }

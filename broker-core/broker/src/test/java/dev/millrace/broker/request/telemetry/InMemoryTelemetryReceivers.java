@@ -37,7 +37,7 @@ public final class InMemoryTelemetryReceivers implements TelemetryReceivers {
     }
 
     @Override
-    public void receive(Sender sender, ClientTelemetryPayload payload, int pushIntervalMs) {
+    public void receive(Sender sender, Payload payload, int pushIntervalMs) {
         if (failure != null) {
             throw failure;
         }
