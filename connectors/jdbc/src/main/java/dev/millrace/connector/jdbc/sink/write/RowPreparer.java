@@ -94,9 +94,11 @@ public final class RowPreparer {
                 if (items.size() == 1
                         && items.getFirst().row() != null
                         && records instanceof ColumnarSinkRecords columns
-                        && !replacement.mayAbsorb(record.originalTopic())
-                        && rows.makeAll(columns, record) instanceof RowBlock block) {
-                    return WriteBuffer.of(columns, block);
+                        && !replacement.mayAbsorb(record.originalTopic())) {
+                    RowBlock block = rows.makeAll(columns, record);
+                    if (block != null) {
+                        return WriteBuffer.of(columns, block);
+                    }
                 }
             }
             return WriteBuffer.of(items);
