@@ -2,6 +2,7 @@ package dev.millrace.connect.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.MessageDigests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HashSet;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveredKeys {
 
-    private final MessageDigest digest = Difference.newDigest();
+    private final MessageDigest digest = MessageDigests.sha256();
     private final HashFile hashes;
     private final Set<String> topics = new HashSet<>();
 

@@ -1,8 +1,8 @@
 package dev.millrace.connect.mirror;
 
+import dev.millrace.rows.MessageDigests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,9 @@ final class Difference {
     /** As {@link #VALUE}. */
     private static final long TOMBSTONE = 0;
 
-    private final MessageDigest digest = newDigest();
+    /** The hash resists collisions, since users choose the texts. */
+    private final MessageDigest digest = MessageDigests.sha256();
+
     private final ExternalSort fingerprints;
     private final ExternalSort sends;
     private final ExternalSort deletes;
@@ -48,15 +50,6 @@ final class Difference {
         fingerprints = new ExternalSort(scratch, VALUE + 1, limits);
         sends = new ExternalSort(scratch, 3, limits);
         deletes = new ExternalSort(scratch, 2, limits);
-    }
-
-    /** The texts of users must not be able to hide each other. */
-    static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each JDK has it", e);
-        }
     }
 
     /** Sends the unchanged rows too. Those without a key are deleted first. */

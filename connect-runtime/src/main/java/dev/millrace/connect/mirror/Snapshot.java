@@ -2,6 +2,7 @@ package dev.millrace.connect.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
@@ -30,7 +31,7 @@ public final class Snapshot {
 
     private final String topic;
     private final Scratch scratch;
-    private final MessageDigest digest = Difference.newDigest();
+    private final MessageDigest digest = MessageDigests.sha256();
     /** The digest takes a few long pieces much faster than many short ones. */
     private final ByteBuffer undigested = ByteBuffer.allocate(2 << 10);
 

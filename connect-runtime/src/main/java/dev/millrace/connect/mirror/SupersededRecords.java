@@ -1,5 +1,6 @@
 package dev.millrace.connect.mirror;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.OffsetSet;
 import java.nio.ByteBuffer;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the records that a later one with the same key replaces. The hashes of many keys wait in a file. One thread. */
 public final class SupersededRecords {
-    private final MessageDigest digest = Difference.newDigest();
+    private final MessageDigest digest = MessageDigests.sha256();
 
     /** Tuples of two longs of a key's hash, the topic's number, the partition and the offset. */
     private final ExternalSort keys;

@@ -1,5 +1,6 @@
 package dev.millrace.connect.mirror;
 
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.nio.ByteBuffer;
@@ -20,7 +21,7 @@ public final class WithheldKeys {
 
     private static final long DELIVERED_BIT = 2;
 
-    private final MessageDigest digest = Difference.newDigest();
+    private final MessageDigest digest = MessageDigests.sha256();
     private final BitSet answers = new BitSet();
     private final HashFile hashes;
     private final byte[] salt;

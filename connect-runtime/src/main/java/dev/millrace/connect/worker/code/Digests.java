@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.code;
 
+import dev.millrace.rows.MessageDigests;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -23,7 +23,7 @@ public final class Digests {
     private Digests() {}
 
     public static String of(Path file) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = MessageDigests.sha256();
         try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             Files.copy(file, out);
         }
@@ -31,12 +31,12 @@ public final class Digests {
     }
 
     public static String of(String text) {
-        return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(MessageDigests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the digest of several texts, with their order and their boundaries. */
     public static String of(List<String> texts) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = MessageDigests.sha256();
         texts.forEach(text -> digest.update((text.length() + ":" + text).getBytes(StandardCharsets.UTF_8)));
         return HexFormat.of().formatHex(digest.digest());
     }
@@ -56,14 +56,6 @@ public final class Digests {
         if (!DIGEST.matcher(text).matches()) {
             throw new CodeException(
                     400, "'" + abbreviate(text) + "' is no SHA-256 digest: write 64 hexadecimal digits in lower case");
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("Every Java platform has SHA-256", e);
         }
     }
 }

@@ -3,10 +3,9 @@ package dev.millrace.connector.jdbc.postgres.log;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.MessageDigests;
 import dev.millrace.rows.Printable;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.util.Base64;
 import java.util.HashMap;
@@ -165,13 +164,8 @@ final class Publication {
         /** Returns the definition that it has with its first links only. Offsets have a digest of it. */
         String definition(int linkCount) {
             String text = entry + " " + String.join(",", links.subList(0, linkCount)) + columns;
-            try {
-                return Base64.getEncoder()
-                        .encodeToString(
-                                MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("each JVM has SHA-256", e);
-            }
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
         }
     }
 
