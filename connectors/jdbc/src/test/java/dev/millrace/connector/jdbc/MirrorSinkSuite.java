@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -122,6 +123,60 @@ abstract class MirrorSinkSuite {
 
         assertThat(tolerant.setAside).hasSize(15);
         assertThat(rows("select v from t")).hasSize(15);
+    }
+
+    @Test
+    void without_a_position_a_row_keeps_its_last_version_that_the_table_takes() {
+        target("create table t (id int primary key, v int check (v > 0))");
+        List.of(1, 2, -3, -4).forEach(value -> put("t", 1, value));
+        put("t", 2, 5);
+        copy.add("t", 2, STRING_SCHEMA, "six");
+        Worker tolerant = Worker.tolerant();
+
+        copy.writeWhole(tolerant);
+
+        assertThat(rows("select * from t order by id")).containsExactly("1 2", "2 5");
+        assertThat(tolerant.setAside).hasSize(3);
+    }
+
+    @Test
+    void a_refused_parent_is_set_aside_once_while_its_child_waits() {
+        target("""
+                create table parents (id int primary key, v int check (v > 0));
+                create table children (id int primary key, v int, foreign key (v) references parents (id))
+                """);
+        put("children", 1, 1);
+        put("parents", 1, -1);
+        Worker tolerant = Worker.tolerant();
+
+        copy.writeWhole(tolerant);
+
+        assertThat(tolerant.setAside).extracting(SinkRecord::topic).containsExactly("parents");
+    }
+
+    @Test
+    void a_new_key_in_a_first_load_fails_instead_of_losing_the_rows_of_another_topic() {
+        assumeTrue(kind == TestDatabase.POSTGRESQL, "only it alters a table within a first load");
+        copy.sink.put("table.name.format", "t");
+        source("id int primary key, v int", "(1, 4), (2, 4)");
+        SinkRecord row = copy.topics.get("t").getFirst();
+        Struct other = new Struct(row.valueSchema()).put("id", 9).put("v", 9);
+        copy.add("u", row.keySchema(), 9, row.valueSchema(), other, row.headers());
+        rekey();
+        List<SinkRecord> load = new ArrayList<>(copy.topics.get("t"));
+        load.add(1, copy.topics.get("u").getFirst());
+        Worker worker = Worker.strict();
+        worker.mirrored = Set.of("t", "u");
+        JdbcSinkTask task = worker.start(copy.sink, new TopicPartition("t", 0), new TopicPartition("u", 0));
+
+        try {
+            assertThatThrownBy(() -> new TestStep(load, 0).deliver(worker, task, () -> {}))
+                    .hasMessageContaining("no primary key or unique constraint");
+        } finally {
+            task.stop();
+        }
+
+        assertThat(rows("select * from t")).isEmpty();
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.connect.data.Schema;
@@ -197,6 +198,39 @@ class PutStepsTest {
 
         task.put(batch(2));
         assertThat(rows()).isEqualTo(3 * BATCH);
+    }
+
+    @Test
+    void commits_no_later_batch_after_an_unexpected_failure() {
+        JdbcSinkTask task = start(Worker.strict(), "batch.size", "500");
+        List<SinkRecord> batch = new ArrayList<>(batch(2));
+        SinkRecord last = batch.removeLast();
+        var hasDefect = new AtomicBoolean(true);
+        batch.add(
+                new SinkRecord(
+                        "orders",
+                        0,
+                        last.keySchema(),
+                        last.key(),
+                        last.valueSchema(),
+                        last.value(),
+                        last.kafkaOffset()) {
+                    @Override
+                    public Long timestamp() {
+                        if (hasDefect.getAndSet(false)) {
+                            throw new IllegalStateException("defect");
+                        }
+                        return null;
+                    }
+                });
+        task.put(batch(1));
+        assertThatThrownBy(() -> task.put(batch)).hasMessage("defect");
+        assertThat(acknowledged(task, 3)).isEqualTo(BATCH);
+
+        task.put(batch(3));
+        task.flush(Map.of());
+
+        assertThat(rows()).isEqualTo(4 * BATCH);
     }
 
     @Test

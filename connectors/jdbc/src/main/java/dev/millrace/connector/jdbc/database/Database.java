@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Code;
@@ -254,7 +255,17 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Returns whether the open transaction has created the table of a topic, so that no reader sees that table yet. */
+    /** Notes that a table gets a row from a topic. A table with the rows of two topics can't follow the changes of just one. */
+    public void onRow(TableName table, String topic) {
+        if (creating != null) {
+            String first = creating.firstTopics.computeIfAbsent(table, _ -> topic);
+            if (!first.equals(topic)) {
+                creating.newTopics.removeAll(List.of(first, topic));
+            }
+        }
+    }
+
+    /** Returns whether the open transaction has created a table for this topic alone. No reader sees that table yet. */
     public boolean isNew(String topic) {
         return creating != null && creating.newTopics.contains(topic);
     }

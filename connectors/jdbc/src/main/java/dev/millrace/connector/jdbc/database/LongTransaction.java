@@ -1,11 +1,14 @@
 package dev.millrace.connector.jdbc.database;
 
+import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
@@ -31,6 +34,7 @@ public final class LongTransaction {
     private volatile boolean isOpen = true;
     final Deque<Runnable> undos = new ArrayDeque<>();
     final Set<String> newTopics = new HashSet<>();
+    final Map<TableName, String> firstTopics = new HashMap<>();
     int newTables;
 
     LongTransaction(Database database, Handle handle) {

@@ -79,15 +79,16 @@ public final class BadRecords {
 
     /** Keeps a refused record out of the step's further attempts. */
     void leaveOut(SinkRecord record) {
-        if (TableSinkContext.of(context).step() == null) {
-            reported.add(record);
-        } else {
-            leftOut.add(record);
-        }
+        leftOut.add(record);
     }
 
     boolean isLeftOut(SinkRecord record) {
-        return leftOut.contains(record) || reported.contains(record);
+        return leftOut.contains(record) || isReported(record);
+    }
+
+    /** Returns whether a record of the present batch is a dead letter already. */
+    boolean isReported(SinkRecord record) {
+        return reported.contains(record);
     }
 
     void endStep() {

@@ -105,7 +105,10 @@ final class BatchSteps {
                             false,
                             alterations::add,
                             (record, error) -> parts.badRecords().refuse(record, error, error),
-                            items::add);
+                            item -> items.add(
+                                    parts.badRecords().isReported(item.record())
+                                            ? new Item(item.record(), null)
+                                            : item));
         } catch (ConnectException e) {
             writeHalving(isWhole ? List.of() : items);
             throw e;
@@ -115,7 +118,7 @@ final class BatchSteps {
         }
         if (!isWhole || !waiting.isEmpty() || whole.isSplit()) {
             writeHalving(items);
-        } else if (!writeWhole(Item.records(items))) {
+        } else if (!writeWhole(items)) {
             return;
         }
         if (!alterations.isEmpty()) {
@@ -126,8 +129,9 @@ final class BatchSteps {
     }
 
     /** Makes one attempt at a step with all records, and returns whether it is committed. */
-    private boolean writeWhole(List<SinkRecord> records) {
-        whole.hold(records);
+    private boolean writeWhole(List<Item> items) {
+        List<SinkRecord> records = Item.records(items);
+        whole.hold(items);
         boolean isCommitted = attempts.write(whole, records, Set.of());
         if (isCommitted) {
             done.addAll(records);

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink.write;
 
 import dev.millrace.connector.jdbc.sink.offset.Progress;
-import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.connector.jdbc.sink.row.Item;
 import dev.millrace.rows.contract.SinkStep;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -12,18 +12,23 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** A step that the sink makes of a single batch. All its records are in memory, so it can start over without the worker's help. */
 final class HeldStep implements SinkStep {
 
+    /** Each attempt writes the whole batch, and may find just one more bad version of a row. After so many, the step is split. */
+    private static final int RESTARTS_MAX = 10;
+
     /** The offset of the last record of each key. */
     private final Map<List<Object>, Long> lastOffsets = new HashMap<>();
 
     private int restarts;
     private boolean isSplit;
 
-    /** Notes the last offset of each key before an attempt. The first attempt skips no superseded records, and needs none. */
-    void hold(List<SinkRecord> records) {
+    /** Notes the last offset of each key before an attempt. A bad record has no row, and so supersedes no other. */
+    void hold(List<Item> items) {
         lastOffsets.clear();
         if (restarts > 0) {
-            records.stream()
-                    .filter(record -> record.key() != null && !TableDescription.isAllOf(record))
+            items.stream()
+                    .filter(item -> item.row() != null)
+                    .map(Item::record)
+                    .filter(record -> record.key() != null)
                     .forEach(record -> lastOffsets.put(keyOf(record), record.originalKafkaOffset()));
         }
     }
@@ -35,9 +40,7 @@ final class HeldStep implements SinkStep {
 
     @Override
     public boolean isSuperseded(SinkRecord record) {
-        return record.key() != null
-                && !TableDescription.isAllOf(record)
-                && record.originalKafkaOffset() < lastOffsets.getOrDefault(keyOf(record), -1L);
+        return record.key() != null && record.originalKafkaOffset() < lastOffsets.getOrDefault(keyOf(record), -1L);
     }
 
     @Override
@@ -52,7 +55,7 @@ final class HeldStep implements SinkStep {
 
     @Override
     public void restart() {
-        restarts++;
+        isSplit |= ++restarts > RESTARTS_MAX;
     }
 
     @Override

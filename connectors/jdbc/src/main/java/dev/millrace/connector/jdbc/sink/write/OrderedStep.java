@@ -107,6 +107,8 @@ final class OrderedStep {
         this.parts = parts;
         this.interim = new InterimRows(parts.database().catalog(), parts.net());
         this.replacesByKey = rules.primaryKey().usesRecordKey() && rules.action() == SinkRow.Action.UPSERT;
+        // Without a position, the last good version of a row counts. A bad one may have superseded it in this attempt.
+        this.needsAllRows = !owner.isAtPosition();
         parts.net().forget();
     }
 
@@ -347,7 +349,7 @@ final class OrderedStep {
             parts.database().contact().onLongWork(this);
             writeHalving(changes.subList(0, changes.size() / 2), later);
             writeHalving(changes.subList(changes.size() / 2, changes.size()), later);
-        } else if (isLeftOut(changes.get(0).item.record())) {
+        } else if (owner.isAtPosition() && isLeftOut(changes.get(0).item.record())) {
             parts.badRecords().leaveOut(changes.get(0).item.record());
         } else if (mayPassLater(changes.get(0).row, refusal)) {
             left.refused++;

@@ -102,12 +102,17 @@ public final class PutSteps {
 
     /** Runs work on the writer. After a failure it rolls back, and leaves the batches for {@link #finish} to write again. */
     private void attempt(Runnable work) {
+        hasFailed = true;
         try {
             work.run();
+            hasFailed = false;
         } catch (GivenUpException | JdbiException e) {
-            hasFailed = true;
             outage = e instanceof JdbiException failure ? failure : null;
-            writer.rollBack();
+        } finally {
+            if (hasFailed) { // Also after an unexpected exception, since a later step would move the offsets past the
+                // failed one.
+                writer.rollBack();
+            }
         }
     }
 

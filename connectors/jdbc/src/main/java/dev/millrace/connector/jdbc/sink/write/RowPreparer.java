@@ -204,6 +204,7 @@ public final class RowPreparer {
             return null;
         }
         SinkRow row = rows.make(record);
+        database.onRow(row.target().table(), record.originalTopic());
         if (histories != null) {
             histories.onRecord(record, row.target().definition(), isAtPosition);
         }
@@ -254,6 +255,11 @@ public final class RowPreparer {
                 throw new TablesChangedException();
             }
         }
+    }
+
+    /** Lets {@link #checkTables} look again, as the next batch would. */
+    void onIdle() {
+        tablesChecked = false;
     }
 
     boolean haveTablesChanged() {
