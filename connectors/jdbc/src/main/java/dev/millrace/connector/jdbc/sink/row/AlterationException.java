@@ -4,13 +4,19 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A record needs its table altered in a way that earlier records would not fit. The caller must write those records first. */
+/**
+ * Signals that a record needs a change of its table, and that earlier records would not fit the changed table. The caller must write the earlier records first,
+ * and then call {@link #alter}.
+ */
 public final class AlterationException extends RuntimeException {
 
     /** The effect on the table's rows. */
     public enum Kind {
         RENAMES_TABLE,
-        /** A column gets a wider type, or the key a new name. The values stay, but an earlier record would undo the change. */
+        /**
+         * A column gets a wider type, or the key's column gets a new name. The stored values stay. An earlier record that is written afterwards would undo the
+         * change.
+         */
         KEEPS_VALUES,
         NEEDS_ALL_ROWS
     }

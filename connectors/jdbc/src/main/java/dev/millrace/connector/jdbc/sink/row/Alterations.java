@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the tables of records, adds columns and lets them be null, as far as the settings allow it. */
+/** Creates missing tables, adds missing columns, and drops NOT NULL constraints, as far as the settings allow these changes. */
 public final class Alterations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Alterations.class);
@@ -55,7 +55,10 @@ public final class Alterations {
         }
     }
 
-    /** Adds the new columns of an empty source to a table that the sink has made. A column that can't be added is skipped, and fails only at its first row. */
+    /**
+     * Adds the columns that a source has described without sending a row, if the sink has made the table. This method skips a column that can't be added, so
+     * the error comes only with the first row that has the column.
+     */
     void addMissingColumns(Shape shape) throws RowException, ValueException {
         Catalog.Table table = tables.find(shape.table());
         if (table != null
@@ -72,8 +75,8 @@ public final class Alterations {
     }
 
     /**
-     * Removes NOT NULL from the columns that a refused row has no value for, if the settings allow it. Returns whether there
-     * was one.
+     * Handles a row that the database has refused: drops NOT NULL from the columns that the row has no value for, if the settings allow it. Returns whether any
+     * column was changed.
      */
     public boolean allowNulls(SinkRow row) {
         if (!tables.relaxes(row.target().table())) {

@@ -12,15 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a batch of records to rows, column by column. At a bad value it gives up, and leaves the error to {@link RowMaker}. Task's thread only. */
+/**
+ * Converts a batch of records to a {@link RowBlock}, column by column. If a value is bad, this class gives up on the batch. {@link RowMaker} then converts the
+ * records one by one, and reports the error with its record. Task's thread only.
+ */
 final class BlockMaker {
 
-    /** Warns of the loss in the last conversion, or refuses it. */
+    /** Checks whether the last conversion has changed its value, as by rounding. If so, the check may warn, or refuse the value by throwing. */
     interface LossCheck {
         void check(RowMaker.Mapping mapping, int index, Object given, @Nullable Object fitted) throws ValueException;
     }
 
-    // For the estimate of memory: the copies of a value's bytes, and the size of its boxed form.
+    // These two estimate the memory of a block: COPIES is how many times the bytes of a value are held in memory, and
+    // VALUE_BYTES is the size of one value as a Java object.
     private static final int COPIES = 4;
     private static final int VALUE_BYTES = 32;
 
@@ -68,7 +72,10 @@ final class BlockMaker {
                 COPIES * bytes + (long) VALUE_BYTES * records.size() * columns.size());
     }
 
-    /** Returns an input's vector; null for a struct. A decimal of any scale is such a struct: one value, but several vectors. */
+    /**
+     * Returns the vector with an input's values; null if the input has no vector or its type is not primitive. That excludes a decimal with a variable scale,
+     * which is a single value in the table, but a struct of several vectors in the batch.
+     */
     private static @Nullable ColumnVector vector(Shape.Input input, ColumnarSinkRecords records) {
         return input.schema() != null && input.schema().type().isPrimitive()
                 ? input.source().vector(records)
@@ -105,7 +112,7 @@ final class BlockMaker {
                 fitted[row] = values.fit(fitting, value);
                 losses.check(mapping, index, value, fitted[row]);
                 if (plain != null) {
-                    break; // The first value shows the loss of all, such as text that becomes a number.
+                    break; // The vector holds all values. They have the same loss, if any, so one check is enough.
                 }
             }
         }

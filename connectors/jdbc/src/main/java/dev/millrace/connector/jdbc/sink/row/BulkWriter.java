@@ -5,8 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * A database's faster way to write many rows. Each task has one. A failure rolls the transaction back, so a writer needs no savepoint. The sink then
- * looks for a refused row by halving; after any other failure that is not transient, the table gets plain statements.
+ * Writes many rows in a way that is specific to one database, and faster than plain SQL statements. Each task has one writer.
+ *
+ * <p>A writer needs no savepoint, since the sink rolls the whole transaction back after a failure. If the database has refused a row, the sink finds that row
+ * by writing smaller and smaller halves of the batch. After any other failure that is not transient, the sink writes that table with plain statements.
  */
 public interface BulkWriter {
 
@@ -14,7 +16,8 @@ public interface BulkWriter {
     default void onTransaction() {}
 
     /**
-     * Writes rows with one target and action, in the open transaction. A delete has only its key. Returns false, without any change, if they need plain statements.
+     * Writes rows that all have the same target and action, in the open transaction. The row of a delete has only the values of its key. Returns false, and
+     * changes nothing, if the rows must be written with plain statements.
      */
     boolean write(Connection connection, List<SinkRow> rows) throws SQLException;
 
@@ -25,7 +28,10 @@ public interface BulkWriter {
 
     /** A writer that also finds rows by all their values. */
     interface Keyless extends BulkWriter {
-        /** Writes deletes by values and the inserts between them, with the same effect as in their order. Returns how many have changed the table. */
+        /**
+         * Writes a mix of inserts and of deletes that find their row by all its values. The effect must be the same as if the rows were written one by one, in
+         * the order of the list. Returns how many of the rows have changed the table.
+         */
         int writeKeyless(Connection connection, List<SinkRow> rows) throws SQLException;
     }
 }

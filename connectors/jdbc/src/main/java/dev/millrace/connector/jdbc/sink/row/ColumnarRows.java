@@ -16,7 +16,7 @@ public final class ColumnarRows extends AbstractList<SinkRow> implements RandomA
     /** The index of each block's first row, and then the size. */
     private final int[] starts;
 
-    /** @param reduction may drop each row that a later row with its key replaces */
+    /** @param reduction is applied by {@link #toObjects}. It may drop a row if a later row has the same key and so replaces it */
     public ColumnarRows(List<RowBlock> blocks, UnaryOperator<List<SinkRow>> reduction) {
         this.blocks = blocks;
         this.reduction = reduction;
@@ -30,7 +30,10 @@ public final class ColumnarRows extends AbstractList<SinkRow> implements RandomA
         return blocks;
     }
 
-    /** Returns a range of the rows as objects, after the reduction, for statements that read their rows several times. */
+    /**
+     * Creates the rows of a range once, and applies the {@code reduction} to them. Use this for statements that read their rows several times, since
+     * {@link #get} would create each row again.
+     */
     public List<SinkRow> toObjects(int from, int to) {
         return reduction.apply(new ArrayList<>(subList(from, to)));
     }

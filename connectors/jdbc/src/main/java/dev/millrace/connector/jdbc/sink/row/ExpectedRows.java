@@ -28,12 +28,17 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Converts records to the rows that their tables should have, for {@code verify}. It changes nothing. A value that fits no column keeps its own text. */
+/**
+ * Converts records to the rows that their tables should have, so that {@code verify} can compare them with the actual rows. It changes nothing in the database.
+ *
+ * <p>Each value becomes text, in the form in which its column would store it. If the column is missing or can't hold the value, the record's value becomes text
+ * without that conversion.
+ */
 public final class ExpectedRows {
 
     private static final ValueText OWN_TEXT = ValueText.plain(ZoneOffset.UTC);
 
-    /** The columns of a table that records have written so far, and the key of the last record. */
+    /** Tracks, for one table, the columns that the records so far have values for, and the key columns of the last record with a value. */
     private static final class Written {
         final Catalog.@Nullable Table table;
         final Set<String> columns = new LinkedHashSet<>();
@@ -80,7 +85,10 @@ public final class ExpectedRows {
         }
     }
 
-    /** Reduces the {@link #target} of a table to the columns of a key, and returns the table's name. */
+    /**
+     * Makes {@link #target} return only the given key columns for a table, so that the caller can read just its keys. Returns the name to pass to
+     * {@link #target}.
+     */
     public String keysOf(TableName table, List<String> key) {
         String name = note(table);
         Written known = Objects.requireNonNull(written.get(name));
@@ -97,7 +105,10 @@ public final class ExpectedRows {
         return name;
     }
 
-    /** Returns the written columns of a table, or all if it has had no row; null if it is missing. */
+    /**
+     * Returns a table with the columns that its records have had values for so far, or with all columns if there was no such record. Returns null if the table
+     * does not exist.
+     */
     public @Nullable Target target(String name) {
         Written known = written.get(name);
         Catalog.Table table = known == null ? null : known.table;

@@ -19,7 +19,10 @@ import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
-/** The columns that a history adds to a table, and the conversion of their times. One thread. */
+/**
+ * Holds the four extra columns of a history table, which keeps each version of a row: the hashes of the key and of the row, and the two times between which the
+ * version is valid. It also converts these times to and from the driver's values. One thread.
+ */
 public final class HistoryColumns {
     public final TableColumn key;
     public final TableColumn from;

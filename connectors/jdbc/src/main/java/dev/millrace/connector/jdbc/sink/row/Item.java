@@ -5,7 +5,10 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A record and its row. A record without a row has failed, defines a table or deletes nothing, and only moves the offset. */
+/**
+ * A record and the row that it was converted to. The row is null if there is nothing to write, as when the record has failed, only describes a table, or is a
+ * tombstone that can match no row. Such a record only advances the offset.
+ */
 public record Item(SinkRecord record, @Nullable SinkRow row) {
 
     public static List<SinkRecord> records(List<Item> items) {

@@ -20,7 +20,7 @@ public final class Key {
         this.compared = values.stream().map(Key::comparable).toList();
     }
 
-    /** Returns the key of a row's first values, of which any may be null. */
+    /** Returns the key that consists of the first {@code count} values of a row. Any of these values may be null. */
     static Key of(@Nullable Object[] row, int count) {
         return new Key(IntStream.range(0, count)
                 .mapToObj(i -> Objects.requireNonNullElse(row[i], NULL))

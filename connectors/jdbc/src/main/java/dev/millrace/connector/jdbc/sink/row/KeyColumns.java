@@ -13,12 +13,14 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Chooses the columns for the parts of a record key that have no name, as in a job's result. For example, the key 7 with the value {@code id=7} takes the column
- * {@code id} of a new table. In an existing table, the parts take the columns of the primary key, in their order.
+ * Chooses the columns for those parts of a record's key that have no name, as in the result of a job.
+ *
+ * <p>In a new table, a part shares the column of a field that has the same value, or else gets a column of its own. For example, a record with the key 7 and
+ * the value {@code {id: 7}} stores its key in the column {@code id}. In an existing table, the parts go to the columns of the primary key, in their order.
  */
 final class KeyColumns {
 
-    /** The column of a key's part: that of a field with the same value, or one for the part alone. */
+    /** The column that is chosen for one part of a key. It is either the column of a field with the same value, or a column for this part alone. */
     record Choice(KeyPart part, String column) {}
 
     private static final String PREFIX = "record_";
@@ -38,7 +40,10 @@ final class KeyColumns {
         batch = records;
     }
 
-    /** Returns whether a record's key has unnamed parts that can still be moved to columns of their own, if a field turns out to differ from them. */
+    /**
+     * Returns whether the sink can correct its choice of columns for this record's key later. An unnamed part of the key may share the column of a field that
+     * has equalled it so far. If the two differ in a later record, the sink must be able to move the part to a column of its own.
+     */
     boolean isRevocable(SinkRecord record) {
         return isRevocable && hasUnnamedParts(record) && KeyColumn.of(record) == null;
     }
@@ -47,7 +52,10 @@ final class KeyColumns {
         return record.key() != null && KeyPart.of(record.key()).stream().anyMatch(KeyPart::isUnnamed);
     }
 
-    /** Returns the name of a column for this part alone, such as {@code record_key}. It gets a prefix if the plain name is taken. */
+    /**
+     * Returns the name of a column that holds only this part of the key: the part's name, or {@code record_key} if that name is empty. If the result is among
+     * the {@code taken} names, it gets the prefix {@code record_}.
+     */
     static String ownName(KeyPart part, Collection<String> taken) {
         String name = part.name().isEmpty() ? PREFIX + "key" : part.name();
         return Catalog.match(name, taken) == null ? name : PREFIX + name;
@@ -89,7 +97,11 @@ final class KeyColumns {
         return choices;
     }
 
-    /** Returns whether a primary key's column may take an unnamed part. A user's key may have another order, so the record needs a field to check it by. */
+    /**
+     * Returns whether a column of the primary key may take an unnamed part of the record's key. Parts are assigned by position, but a primary key that the user
+     * has made may have another order. So the record's value must have a field for the column, against which the part is checked. A column that the sink has
+     * made needs no such field, and neither does a tombstone.
+     */
     private boolean mayHoldPart(String column, SinkRecord record, Catalog.Table table) {
         return record.value() == null
                 || Catalog.match(column, Fields.names(record.value())) != null

@@ -6,12 +6,15 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Removes the keys that a mirror has made up, so that a table without a key gets no column for them. */
+/** Removes the keys that a mirror makes up for the rows of a source table without a key, so that the target table gets no column for those keys. */
 public final class KeylessRows {
 
     private KeylessRows() {}
 
-    /** Returns a keyless mirror's record without its made-up key; a tombstone gets the deleted row as its value. Other records stay as they are. */
+    /**
+     * Returns a record without its key, if a mirror has made that key up. A tombstone also gets the deleted row, which it carries in a header, as its value.
+     * All other records are returned unchanged.
+     */
     public static SinkRecord withoutKey(SinkRecord record) {
         if (!Mirror.isKeyless(record)) {
             return record;
@@ -27,7 +30,7 @@ public final class KeylessRows {
                 record.timestamp());
     }
 
-    /** Returns whether a result of {@link #withoutKey} was a tombstone. */
+    /** Returns whether a record that {@link #withoutKey} has returned was a tombstone before that call, which may have given it a value. */
     public static boolean isDelete(SinkRecord record) {
         return record.value() == null || record.headers().lastWithName(Mirror.ROW) != null;
     }

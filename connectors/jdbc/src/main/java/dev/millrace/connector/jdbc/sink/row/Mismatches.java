@@ -39,8 +39,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Compares a source's table with its target before any row is written, and changes nothing. A mismatch that would refuse every value is an error. A column that
- * holds only some values of its field gets a warning.
+ * Compares a source's table with its target table before any row is written, and changes nothing. It reports an error if the target would refuse every value of
+ * a field, and a warning if a column can hold only some of the field's values.
  */
 public final class Mismatches {
 
@@ -82,7 +82,11 @@ public final class Mismatches {
         this.shapes = new Shapes(rules, tables);
     }
 
-    /** Returns the mismatches of a source's table. {@code isReplaced} tells that its topic begins again, and replaces the rows of the target's table. */
+    /**
+     * Returns the mismatches between a source's table and its target table.
+     *
+     * @param isReplaced whether the table's topic starts over, so that its rows will replace all rows of the target table
+     */
     public List<Problem> of(Table source, boolean isReplaced) {
         SinkRecord described = source.record();
         found.clear();
@@ -222,7 +226,10 @@ public final class Mismatches {
         };
     }
 
-    /** Returns values to try in a column. The numbers include 19700101, since MySQL reads such digits as a date. */
+    /**
+     * Returns sample values of a type, to test whether a column refuses all of them. The samples for numbers include 19700101, since MySQL reads these digits
+     * as a date, so that a date column may accept that number.
+     */
     private static Stream<Object> samples(ValueType type) {
         return TIMES.containsKey(type) ? Stream.of(TIMES.get(type)) : Stream.of(0, 1970_01_01);
     }
@@ -243,7 +250,11 @@ public final class Mismatches {
                         || (ConnectTypes.hasFractions(field) && column.kind() == Kind.WHOLE_NUMBER));
     }
 
-    /** Returns whether upserts lack the unique key that they need. Searched rows and some databases need none, but a shorter primary key would merge rows. */
+    /**
+     * Returns whether the table's keys don't suit upserts by the columns {@code key}. As a rule, an upsert needs a unique constraint on exactly these columns.
+     * It needs none if the sink searches for each row ({@code isSearched}), or if the database runs upserts without one. In these two cases, the only mismatch
+     * is a primary key on just some of the columns, since it would merge different rows.
+     */
     private boolean lacksUniqueKey(Catalog.Table existing, List<String> key, boolean isSearched) {
         if (isSearched || engine.dialect().keylessUpsert() != Dialect.KeylessUpsert.FAILS) {
             List<String> own = existing.primaryKey();

@@ -4,9 +4,9 @@ import java.util.List;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The source of a row's primary key.
+ * The settings {@code pk.mode} and {@code pk.fields}, which say from which part of a record a row takes its primary key.
  *
- * @param fields names of the fields, or of the columns for values without a name; empty for all
+ * @param fields the fields that make up the key; empty for all. For values that have no name, such as a plain key or an offset, these name the columns
  */
 public record PrimaryKey(Mode mode, List<String> fields) {
 
@@ -21,7 +21,7 @@ public record PrimaryKey(Mode mode, List<String> fields) {
         AUTO
     }
 
-    /** The default column names. */
+    /** The default names of the key's columns in the mode {@link Mode#KAFKA}. */
     static final List<String> KAFKA_COLUMNS = List.of("__connect_topic", "__connect_partition", "__connect_offset");
 
     /**

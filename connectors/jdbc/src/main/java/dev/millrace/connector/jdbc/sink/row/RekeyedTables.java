@@ -9,19 +9,26 @@ import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Renames a table whose source has got another key, so that a new one is created. Tombstones with the header {@link Mirror#REKEYED} signal that change. */
+/**
+ * Handles a change of a source table's primary key. The mirror signals that change by tombstones with the header {@link Mirror#REKEYED}, and then sends all
+ * rows again. This class renames the target table, so that the next row creates a table with the new key. If the sink may not rename the table, the table must
+ * be empty, or the task fails.
+ */
 public final class RekeyedTables {
 
     private final Tables tables;
 
-    /** The changes of key that are handled. The same change in another partition must leave the new table alone. */
+    /**
+     * The key changes that have been handled, by the value of their header. Further tombstones of the same change, as from another partition, must not rename
+     * the new table too.
+     */
     private final Set<String> done = new HashSet<>();
 
     public RekeyedTables(Tables tables) {
         this.tables = tables;
     }
 
-    /** Forgets the handled changes, since their topics may be read again from their beginning. */
+    /** Forgets which key changes have been handled, since the sink may read the topics again from their beginning, and must then handle the changes again. */
     public void forget() {
         done.clear();
     }

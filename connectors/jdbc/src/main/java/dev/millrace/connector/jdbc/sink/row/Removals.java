@@ -5,7 +5,10 @@ import dev.millrace.rows.connect.verify.TargetRow;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rows that a repair removes from one table, by their hashes. All are added before the first is taken. */
+/**
+ * The set of rows that a repair must delete from one table. It keeps only their hashes. Add all rows before the first call of {@link #takeEqual} or
+ * {@link #takeKey}.
+ */
 public final class Removals {
 
     private final List<String> key;

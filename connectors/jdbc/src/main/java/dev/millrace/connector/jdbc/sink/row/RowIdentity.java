@@ -17,8 +17,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the row that a record replaces or deletes, by its table and the values of its key. Unlike {@link RowMaker}, it changes no
- * table, and reads one only if its primary key names the fields. One thread only.
+ * Returns an identity for the row that a record replaces or deletes. The identity consists of the table's name and the values of the key.
+ *
+ * <p>Unlike {@link RowMaker}, this class changes no table. It reads a table's definition only if the key comes from the record's value and {@code pk.fields} is
+ * empty, since the table's primary key then tells which fields make up the key. One thread only.
  */
 public final class RowIdentity implements Function<SinkRecord, @Nullable Object>, AutoCloseable {
 

@@ -17,8 +17,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the generated id of a query's row by the key that the user has declared: {@code pk.fields}, or the table's primary key. A delete must then match all
- * values of the old row, since another row may have taken its key in the meantime.
+ * Replaces a generated row id with the key that the user has declared. The rows of some queries have such an id as their record key. The declared key consists
+ * of the fields in {@code pk.fields}, or else of the columns of the table's primary key.
+ *
+ * <p>After this replacement, a delete must match all values of the old row, not only its key, since another row may have taken that key in the meantime.
  */
 final class RowIds {
 
@@ -63,7 +65,10 @@ final class RowIds {
                 && KEY_NAME.equals(key.schema().name());
     }
 
-    /** Returns whether a tombstone can match no row: it has only a generated id, as after a filter, and the table's key is not one column of text. */
+    /**
+     * Returns whether a tombstone can't match any row. This concerns a tombstone that has only a generated id and does not carry the deleted row, as after a
+     * filter. The id is text, so it matches nothing if the table's key has several columns or a column of another type, or if the table is missing.
+     */
     boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null
                 || !hasId(record)

@@ -42,7 +42,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts records to rows, and remembers the columns of each shape of record until {@link #forget}. */
+/**
+ * Converts records to rows. Records with the same topic and fields have the same {@link Shape}, and this class caches the columns for each shape until
+ * {@link #forget} is called.
+ */
 public final class RowMaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowMaker.class);
@@ -53,9 +56,10 @@ public final class RowMaker {
     /**
      * Maps the records of one shape to the columns of their table.
      *
-     * @param inputs one for each column of the target
-     * @param fittings one for each input, and then one for each copy
-     * @param behind the columns that must be widened, since their field has got a wider type
+     * @param inputs the source of the values for each column of the target
+     * @param fittings the conversion for each of the {@code inputs}, followed by the conversion for each of the {@code copies}
+     * @param copies the fields that share a column with a part of the key, and so must equal that part
+     * @param behind the indexes of the columns that must be widened, since their field has got a wider type
      */
     record Mapping(
             Target target,
@@ -65,7 +69,10 @@ public final class RowMaker {
             Provenance from,
             BitSet behind) {
 
-        /** Returns whether a value needs its column widened. Special values such as infinity don't: sources send them as text, but the column may hold them. */
+        /**
+         * Returns whether a column must be widened before it takes this record's value. If the column's field has become text, null and special values such as
+         * infinity need no widening: sources send the special values as text, but a column of numbers or times may hold them as it is.
+         */
         boolean isBehind(SinkRecord record, int index) throws ValueException {
             if (!behind.get(index) || from.ownColumn(inputs.get(index).column().name()) != null) {
                 return behind.get(index);
@@ -90,7 +97,10 @@ public final class RowMaker {
     /** Caches by topic whether its table is missing, for {@link #deletesNothing}. It is cleared whenever a table may have been created. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
 
-    /** The last table of each topic. A table that moves to another schema keeps its topic; only its rows show the move, and tombstones must follow them. */
+    /**
+     * The table that each topic was last mapped to. When a source's table moves to another schema, its topic stays the same, and only records with a value show
+     * the move. So when a topic's table changes, all cached mappings are dropped, and tombstones then go to the new table too.
+     */
     private final Map<String, TableName> tablesOfTopics = new HashMap<>();
 
     public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
@@ -113,7 +123,10 @@ public final class RowMaker {
         lacksTable.clear();
     }
 
-    /** Returns whether to skip a tombstone: its table is missing and only a row can define it, or its id can match no row. */
+    /**
+     * Returns whether a record is a tombstone that can be skipped, since it has no row to delete. There are two cases. Either the table is missing, and only a
+     * record with a value can show which columns its key needs. Or the tombstone has only a generated row id, which can't match the table's key.
+     */
     public boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null || record.key() == null || !rules.deletes() || TableHeader.of(record) != null) {
             return false;
@@ -212,7 +225,10 @@ public final class RowMaker {
         }
     }
 
-    /** Returns whether a description's types can be trusted, as a query's can. An empty file describes all columns as text, which must not replace real types. */
+    /**
+     * Returns whether the column types in a record's table description can be trusted, which is the case for the result of a query. Other descriptions must not
+     * cause a table to be rebuilt: an empty file, for example, describes all its columns as text, and the table would lose its real types.
+     */
     private static boolean hasExactTypes(SinkRecord description) {
         return ResultKey.isKeyOf(description) || Mirror.hasRowId(description);
     }
@@ -285,7 +301,10 @@ public final class RowMaker {
         }
     }
 
-    /** Refuses a null in a key, unless it is a query's NULL group. A primary key refuses that group's row too, but its delete passes and finds nothing. */
+    /**
+     * Checks a null in a key, and throws unless the key is that of a query's result, where GROUP BY can produce a group for NULL. Even that group's row is
+     * refused if the column is part of the table's primary key. The delete of that row is let through, and simply finds nothing.
+     */
     private static void requireNullableKey(SinkRecord record, TableColumn column) throws ValueException {
         if (!ResultKey.isKeyOf(record)) {
             throw new ValueException("is part of the primary key and null");
@@ -296,7 +315,10 @@ public final class RowMaker {
         }
     }
 
-    /** Returns the loss of the last conversion. A key such as "42" that becomes 42 loses nothing: a job may have read the number as text. */
+    /**
+     * Returns how the last conversion has changed its value; null if it is exact. A key that is converted from text to a number with the same digits, as from
+     * "42" to 42, counts as exact, since the key may have been a number that a job has read as text.
+     */
     private @Nullable Loss lossOf(Input input, @Nullable Object given, @Nullable Object fitted) {
         Loss loss = columnValues.loss();
         return loss == Loss.TEXT_AS_NUMBER
@@ -321,7 +343,10 @@ public final class RowMaker {
         }
     }
 
-    /** Widens a column that is too narrow for a refused record, or gives the key its own column. Returns whether to convert the record again. */
+    /**
+     * Tries to alter the table so that a refused record fits. It widens a column that is too narrow. Or, if a part of the key differs from the field whose
+     * column it shares, it gives that part a column of its own. Returns whether the caller should convert the record again.
+     */
     public boolean grow(SinkRecord given) {
         if (!growth.isOn() || given.value() == null) {
             return false;
@@ -381,7 +406,10 @@ public final class RowMaker {
                 tables.terms().of(target.table(), target.columns().get(index).name()));
     }
 
-    /** Returns an update of only the available values. If it stands for an upsert, the row must exist, since it can't be inserted without the others. */
+    /**
+     * Returns an UPDATE of only those columns whose values the source has sent. If the sink is set to upsert, the row must already exist in the table, since it
+     * can't be inserted without the missing values.
+     */
     private SinkRow partial(Target target, @Nullable Object[] values) {
         List<TableColumn> columns = new ArrayList<>();
         List<@Nullable Object> kept = new ArrayList<>();
@@ -413,7 +441,10 @@ public final class RowMaker {
         return mapping;
     }
 
-    /** Rebuilds an empty table that the sink has made, if the first row of a new topic needs other columns or another key. */
+    /**
+     * Rebuilds a table if the first record of a topic needs other columns or another key than the table has. This applies only to an empty table that the sink
+     * has made for this topic, and only if the connector had written no record of the topic before this task began.
+     */
     private void renewIfOutdated(SinkRecord record) throws RowException {
         StagingTables stagingTables = tables.described().stagingTables();
         Catalog.Table table = tables.takeCleared(record);
@@ -440,7 +471,7 @@ public final class RowMaker {
         }
     }
 
-    /** Maps a shape to its table, without the columns that the database computes. */
+    /** Maps a shape to the columns of its table. It leaves out the columns that the database computes, unless they are part of the key. */
     private Mapping mapping(Shape shape, boolean deletes) throws RowException {
         Target all = tables.target(shape);
         if (deletes) {

@@ -11,10 +11,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * The settings for the conversion of records to rows.
  *
- * @param action of a record with a value
+ * @param action the action for a record that has a value: insert, upsert or update
  * @param deletes whether a record without a value deletes a row
- * @param zone in which moments are stored
- * @param dateZone in which a date's midnight in UTC is read; UTC keeps dates as they are
+ * @param zone the time zone in which points in time are stored
+ * @param dateZone the time zone for dates. A date is taken as midnight in UTC, and becomes the date of that moment in this zone. UTC keeps dates as they are
  */
 public record RowRules(
         TableNames tables,
@@ -26,13 +26,13 @@ public record RowRules(
         ZoneId dateZone) {
 
     /**
-     * The fields to write.
+     * The settings for which fields are written, and how.
      *
-     * @param whitelist empty for all
-     * @param declared types of the fields of values without a schema; empty to use those of the table
-     * @param valueColumn the column for a value that has no fields; empty to refuse such values
+     * @param whitelist the names of the fields to write; empty for all
+     * @param declared the field types for record values that have no schema; empty to use the types of the table's columns
+     * @param valueColumn the column for a record value that has no fields, such as a plain string; empty to refuse such values
      * @param defaults whether a null field is written as its default value
-     * @param mixesTypes whether plain values keep their types in any column
+     * @param mixesTypes whether a plain value is written with its own type, whatever the type of its column, as SQLite allows
      */
     public record Fields(
             Set<String> whitelist, List<Column> declared, String valueColumn, boolean defaults, boolean mixesTypes) {

@@ -68,7 +68,10 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
      */
     record Copy(int index, KeyPart part, Input field) {}
 
-    /** Returns the key's columns if the records are a query's groups, as of GROUP BY; else none. A group may be null, so its table gets no primary key. */
+    /**
+     * Returns the names of the key's nullable columns if the records are the result of a query, as with GROUP BY; otherwise an empty list. If there are such
+     * columns, a new table gets no primary key, since a primary key would refuse the group for NULL.
+     */
     List<String> groups() {
         return inputs.stream()
                 .map(Input::column)
@@ -78,9 +81,10 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
     }
 
     /**
-     * Returns the shape with one input for each column. Fields whose names differ only in case may share one, if no record has both.
+     * Returns this shape with one input for each column. Fields whose names differ only in case may map to the same column, and are then merged into one input.
+     * That input refuses a record that has different non-null values in the two fields.
      *
-     * @param columnOf returns the same text for the fields of one column
+     * @param columnOf maps a field's name to a text that is equal for all fields of the same column
      */
     Shape merged(UnaryOperator<String> columnOf) throws RowException {
         Map<String, Input> byColumn = new LinkedHashMap<>();

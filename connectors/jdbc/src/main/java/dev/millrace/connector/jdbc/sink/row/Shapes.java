@@ -46,7 +46,10 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which parts of a record go to which columns. Parts without a schema have the types of the settings or of the table. */
+/**
+ * Decides which parts of a record go to which columns, and returns the result as a {@link Shape}. A part without a schema takes its type from the setting
+ * {@code schemaless.fields}, or else from its column in the existing table.
+ */
 final class Shapes {
 
     /** The fields whose default has replaced a null. */
@@ -196,7 +199,8 @@ final class Shapes {
                 ? new Shape.BatchSource(SinkRecord::key, true, 0)
                 : each -> part.read(each).value();
         Input own = single(name, table, first.schema(), first.value(), source);
-        // The key takes the field's type, since a job may have read a number as text.
+        // If the key shares its column with a field, the column gets the field's type. The key's own type is less
+        // reliable, since a job may have read a numeric key as text.
         boolean hasFieldsType = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
         return asKey(field != null && hasFieldsType ? new Input(field.column(), own.schema(), source) : own);
     }
@@ -268,7 +272,11 @@ final class Shapes {
         return inputs;
     }
 
-    /** Returns a field's type, marked with {@link NearestType} for a query's key or a source's JSON. A mark in the topic would change the bytes of keys. */
+    /**
+     * Returns a field's schema, marked with {@link NearestType} if its column should get the database's closest type, such as uuid in place of text. The mark
+     * goes on durations, intervals and UUIDs in the key of a query's result, and on some JSON columns of a source. The sink adds the mark itself, since a mark
+     * in the topic's schema would change the serialized bytes of the keys.
+     */
     private static Schema typeOf(Field field, Schema struct) throws RowException {
         try {
             boolean wantsNearest = switch (ConnectTypes.valueType(field.schema())) {
@@ -373,7 +381,10 @@ final class Shapes {
         return new Input(new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false), null, source);
     }
 
-    /** Returns an input with a type of {@code schemaless.fields}. Times become {@code java.time} values, since Connect's lack microseconds and local timestamps. */
+    /**
+     * Returns an input whose type is declared in {@code schemaless.fields}. It converts dates, times and timestamps to {@code java.time} values, since Kafka
+     * Connect's own types can hold neither microseconds nor timestamps without a zone.
+     */
     private static Input declared(String name, Schema schema, Source source) {
         ValueType type = ConnectTypes.valueType(schema);
         if (type != ValueType.DATE && type != ValueType.TIME && type != ValueType.TIMESTAMP) {

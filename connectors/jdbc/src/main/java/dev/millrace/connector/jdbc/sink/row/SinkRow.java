@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The insert, upsert, update or delete that one record makes in a table.
  *
- * @param values for the driver, one for each column of the target
- * @param unavailable a column that the record has no value for, so that the row must exist; null for a whole row
- * @param equalRows for the delete of one row without a key, the number of equal rows that stay
+ * @param values the values to pass to the driver, one for each column of the target
+ * @param unavailable the name of a column whose value the source did not send for an upsert, so that the row can only be updated and must exist; else null
+ * @param equalRows for a delete from a table without a key: how many rows with the same values must remain in the table
  */
 public record SinkRow(
         Action action,
@@ -99,7 +99,7 @@ public record SinkRow(
         return target.keys() == 0 ? valuesOf(target.identity()) : Key.of(values, target.keys());
     }
 
-    /** Returns the last row of each key, in the place of the key's first. The rows have the same key columns. */
+    /** Returns only the last row of each key. The result is ordered by the first occurrence of each key. All rows must have the same key columns. */
     public static List<SinkRow> lastOfEachKey(List<SinkRow> rows) {
 
         int keys = rows.get(0).target().keys();
@@ -125,7 +125,10 @@ public record SinkRow(
         return target.keys() > 0;
     }
 
-    /** Returns the positions of the key's values that may equal others in the table, as 'a' does 'A', or 1.0 does 1.00. */
+    /**
+     * Returns the positions of those key values that the database may treat as equal to a value that is written differently. These are texts and decimals: 'a'
+     * may equal 'A', and 1.0 equals 1.00.
+     */
     public int[] spelledKeys() {
         return IntStream.range(0, target.keys())
                 .filter(i -> values[i] instanceof String || values[i] instanceof BigDecimal)

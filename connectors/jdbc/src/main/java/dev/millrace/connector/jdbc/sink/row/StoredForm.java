@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds the form in which a column will hold a value, for comparisons. It asks the database where only that knows the form, as for an interval. One thread. */
+/**
+ * Finds the form in which a column will store a value, so that an expected value can be compared with the stored one. Where only the database knows that form,
+ * as for an interval, this class runs a query to find it. One thread.
+ */
 final class StoredForm {
 
     private static final int ANSWERS_MAX = 1_000;
@@ -30,7 +33,13 @@ final class StoredForm {
     private final Map<String, String> answers = new HashMap<>();
     private int unchangedAnswers;
 
-    /** @param isOfSource whether the values come from a column of the same type and kind of database. Then either all have the stored form, or none */
+    /**
+     * Creates an instance for one column.
+     *
+     * @param isOfSource whether the values come from a column of the same type in the same kind of database. In that case, either all values already have the
+     *     stored form, or none has. So for a UUID or an unknown type, the queries stop once the first {@link #ANSWERS_MAX} have all returned their value
+     *     unchanged
+     */
     StoredForm(Database database, ColumnType type, boolean isOfSource) {
         this.database = database;
         this.dialect = database.dialect();

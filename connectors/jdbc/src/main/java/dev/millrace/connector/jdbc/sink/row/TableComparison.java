@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Compares a table whose rows are all being replaced with the table that the sink would create for the new rows.
+ * Compares an existing table, whose rows are all being replaced, with the table that the sink would create for the new rows.
  *
- * @param made the columns that the sink has made, each with its field
+ * @param made the existing columns that the sink has made, each mapped to the field of the new rows that fills it
  * @param key the primary key that a new table would have
- * @param isOutdated whether the table has another key, a column without a field, or no column for a field
+ * @param isOutdated whether the existing table has another key, lacks a column for a field, or has a column that the sink has made and no field fills
  */
 record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean isOutdated) {
 
@@ -28,7 +28,8 @@ record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean 
         fresh.groups()
                 .forEach(name -> wanted.computeIfPresent(name, (same, group) -> new Column(name, group.type(), false)));
         List<Column> key = wanted.values().stream().filter(Column::key).toList();
-        // The first rows may be too few to show that a field repeats the key.
+        // The key's columns count as known only if each is also a field of the value. If one is not, the first rows may
+        // just have been too few to show which field repeats the key. Then only the number of key columns is compared.
         boolean isKeyKnown = key.stream().allMatch(part -> fresh.order().contains(part.name()));
         boolean isOutdated = key.size() != table.primaryKey().size()
                 || fresh.order().stream().anyMatch(name -> wanted.containsKey(name) && table.column(name) == null);

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Names the tables of topics.
+ * Derives the name of a table from the name of a topic.
  *
- * @param format for all topics that are not mapped, with {@code ${topic}} in it
- * @param mapping tables of single topics
- * @param normalize whether a topic's name has an underscore for each character that is no letter, digit or underscore
- * @param split whether the dots of a topic separate catalog, schema and table
+ * @param format the table name for all topics that are not in {@code mapping}; {@code ${topic}} in it stands for the topic's name
+ * @param mapping the table names for individual topics, by topic
+ * @param normalize whether each character of a topic's name that is not a letter, digit or underscore is replaced with an underscore
+ * @param split whether the dots in a topic's name separate catalog, schema and table
  */
 public record TableNames(String format, Map<String, String> mapping, boolean normalize, boolean split) {
 

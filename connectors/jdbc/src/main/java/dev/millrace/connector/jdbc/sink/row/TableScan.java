@@ -21,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all rows of a target's table in bounded memory, on a connection of its own. One thread. */
+/**
+ * Reads all rows of a target's table page by page, in bounded memory. It opens a connection of its own, unless {@link #sharesConnection} is set. One thread.
+ */
 public final class TableScan implements AutoCloseable {
 
     private static final int FIRST_ROWS = 8;
@@ -35,7 +37,10 @@ public final class TableScan implements AutoCloseable {
     private final String query;
     private final Connection connection;
 
-    /** Whether the scan uses the sink's own connection, since the open transaction of the deletes would lock a second connection out. */
+    /**
+     * Whether the scan uses the sink's connection in place of its own. That is needed if the caller deletes rows during the scan, in a database where the open
+     * transaction of those deletes would block a second connection.
+     */
     private final boolean sharesConnection;
 
     /** Whether each page has its own query, as needed in databases where an open query keeps the sink from committing. */
@@ -48,8 +53,11 @@ public final class TableScan implements AutoCloseable {
     private boolean hasEnded;
 
     /**
-     * @param others the sink's tables. If one inherits from this table in PostgreSQL, its rows are left out
-     * @param locates whether {@link #deletes} are wanted
+     * Prepares a scan.
+     *
+     * @param others the tables that the sink writes. If one of them inherits from the scanned table, as in PostgreSQL, the scan leaves out the rows of child
+     *     tables
+     * @param locates whether the caller will use {@link #deletes}. The scan then also reads the database's hidden row id, if there is one
      */
     public TableScan(Database database, Target target, List<TableName> others, boolean locates) {
         this.database = database;
@@ -83,7 +91,12 @@ public final class TableScan implements AutoCloseable {
                 && !Collections.disjoint(others, database.catalog().children().getOrDefault(target.table(), List.of()));
     }
 
-    /** Returns the function that makes the delete of a row. The scanned columns begin with the written ones. */
+    /**
+     * Returns a function that turns a scanned row into the delete of that row.
+     *
+     * @param written the columns that the sink writes, which must be the first columns of the scan
+     * @param isByKey whether a delete finds its row by the key, and not by all values. It has no effect if the scan reads hidden row ids
+     */
     public Function<@Nullable Object[], SinkRow> deletes(Target written, boolean isByKey) {
         Target finder = finder(written, isByKey);
         int from = locator.isEmpty() ? 0 : target.columns().size();
@@ -122,7 +135,10 @@ public final class TableScan implements AutoCloseable {
                 locator.size());
     }
 
-    /** Returns the first rows. Where each page has its own query, those of a small table are all read at once. */
+    /**
+     * Returns the first rows. If each page needs its own query, this method reads several pages, up to a memory limit, so that a small table is read completely
+     * by this one call.
+     */
     public List<@Nullable Object[]> first() {
         List<@Nullable Object[]> rows = new ArrayList<>(next());
         while (!isOneState() && rows.size() * widestRow < CHARACTERS_MAX / 4) {
@@ -182,7 +198,8 @@ public final class TableScan implements AutoCloseable {
             if (sharesConnection) {
                 statement.closeOnCompletion();
             }
-            // Sets the session up as for a user's query, since the expected texts have those formats.
+            // Sets the session up as a source does for a user's query. The database then prints values in the same
+            // formats as in the expected rows, with which the scanned rows are compared.
             for (String sql : dialect.reading().setUpSnapshot(true)) {
                 statement.execute(sql);
             }

@@ -62,7 +62,7 @@ public final class Tables {
     private final Set<?> mirroredTopics;
     private final Map<TableName, Catalog.Table> existing = new HashMap<>();
 
-    /** The tables that this task has created, or made rows for, by their names in the catalog. */
+    /** The tables that this task has created, or has converted records for. The names are spelled as in the database's catalog. */
     private final Set<TableName> used = new HashSet<>();
 
     /** A table that {@link #find} reports as missing while {@link #fits} works out what a new table would look like. */
@@ -131,12 +131,18 @@ public final class Tables {
         return rules.creates() && described.separatesKeys();
     }
 
-    /** Returns whether the sink may change a table's columns and key to follow a record's topic, as it may if it has made the table for that topic. */
+    /**
+     * Returns whether the sink may change a table's columns and key when the records of a topic change theirs. The settings must allow that, and this connector
+     * must have created the table for the record's topic.
+     */
     public boolean follows(TableName table, SinkRecord record) {
         return separatesKeys() && described.isMadeFor(table, record.originalTopic());
     }
 
-    /** Returns whether a table is empty and was made for this record's new topic, so that it may be rebuilt if the record does not fit. */
+    /**
+     * Returns whether a table may be rebuilt if a record does not fit it. The table must be empty, and this connector must have created it for the record's
+     * topic. Also, the connector must not have written any record of that topic before this task began.
+     */
     boolean isCleared(TableName table, SinkRecord record) {
         return separatesKeys() && described.isCleared(table, record.originalTopic());
     }
@@ -279,7 +285,10 @@ public final class Tables {
         }
     }
 
-    /** Returns whether the rows of a shape must be searched for, since their key is deferrable, or they are a query's and their table has no unique key for them. */
+    /**
+     * Returns whether the sink must search for each row of a shape, because it can't use the database's upsert. That is the case if the table's key is a
+     * deferrable constraint, or if the rows are the groups of a query and the table has no unique key on their key columns.
+     */
     boolean isSearched(Shape shape, Target target) {
         if (target.keys() > 0
                 && database.call(

@@ -14,10 +14,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Runs statements whose parameters are values of rows. It uses plain JDBC, since Jdbi would look up a converter for each value, which needs none. */
+/**
+ * Runs statements whose parameters are the values of rows. It uses plain JDBC and not Jdbi, since Jdbi would look up a converter for each value, although the
+ * values are already converted for the driver.
+ */
 public record ValueStatements(Connection connection, Dialect dialect) {
 
-    /** Runs a statement for each row, with these columns as its parameters. Returns false if the driver reports that one has changed no row. */
+    /**
+     * Runs a statement once for each row, in one JDBC batch. {@code columns} has, for each parameter, the index of its value in the row. Returns false if the
+     * driver reports that any of the executions has changed no row.
+     */
     public boolean batch(String sql, int[] columns, List<SinkRow> rows) throws SQLException {
         SqlTypes types = dialect.types();
         try (PreparedStatement batch = connection.prepareStatement(sql)) {

@@ -1,2 +1,5 @@
-/** Converts records to rows of existing tables, exactly or not at all, and creates or extends the tables. */
+/**
+ * Converts records to the rows of tables, and creates or extends those tables. A value that its column would change is refused or, in a few cases, gets a
+ * warning.
+ */
 package dev.millrace.connector.jdbc.sink.row;

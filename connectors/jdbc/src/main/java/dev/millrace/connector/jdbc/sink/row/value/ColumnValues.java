@@ -134,7 +134,8 @@ public final class ColumnValues {
             case MICRO_DURATION, NANO_DURATION ->
                 column.kind() != Kind.INTERVAL && !(column.kind() == Kind.TEXT && NearestType.isWanted(schema));
             case BITS -> column.kind() != Kind.BITS;
-            // Sinks that don't know Debezium's types create such columns for them.
+            // A time goes to a column of whole numbers as its underlying number. Sinks that don't know Debezium's time
+            // types create such columns for them, so an existing table may have one.
             case DATE,
                     TIME,
                     MICRO_TIME,
@@ -170,7 +171,7 @@ public final class ColumnValues {
         var fitting = new Fitting(type, schema);
         List<@Nullable Object> elements = new ArrayList<>(list.size());
         for (Object element : list) {
-            // The arrays of PostgreSQL have any number of dimensions.
+            // A list inside a list becomes a further dimension, since a PostgreSQL array may have any number of them.
             if (element instanceof Collection<?> inner && type.kind() != Kind.JSON && type.kind() != Kind.ARRAY) {
                 elements.add(elements(type, schema, inner));
             } else {
@@ -229,7 +230,10 @@ public final class ColumnValues {
         return value;
     }
 
-    /** Returns whether text is such a code. The first characters are tested first, so that most numbers need no regular expression. */
+    /**
+     * Returns whether text looks like a code that would read differently as a number: it has a leading zero (01067) or plus sign (+4930), or it has an exponent
+     * (12e3) and goes to a column of whole numbers. Cheap tests of single characters come first, so that most numbers need no regular expression.
+     */
     private static boolean isCode(ColumnType column, String text) {
         if (!text.isEmpty() && text.charAt(0) <= '0' && CODE.matcher(text).lookingAt()) {
             return true;
@@ -249,7 +253,10 @@ public final class ColumnValues {
         return isLong ? (Object) number.longValue() : number;
     }
 
-    /** Converts a number to a column's scale. Only a float field is rounded, since its binary fraction is seldom exact; others that don't fit are refused. */
+    /**
+     * Converts a number to a column's scale, and refuses it if it has too many digits. The exception is a value whose schema says that it is a float: its
+     * binary fraction seldom has an exact short decimal form, so it is rounded to the scale.
+     */
     private BigDecimal decimal(ColumnType column, Object value, boolean typed) throws ValueException {
         BigDecimal number = Numbers.toDecimal(value);
         if (column.scale() == ColumnType.ANY_SCALE || mixesTypes) {
@@ -281,14 +288,18 @@ public final class ColumnValues {
         return number;
     }
 
-    /** Returns the text for a column. It checks length and trailing blanks here, since databases cut or drop such blanks silently. */
+    /**
+     * Converts a value for a text column. It refuses text that is too long, and text whose trailing blanks a CHAR column could not tell from its padding. These
+     * checks can't be left to the database, which would cut or drop trailing blanks without an error.
+     */
     private Object text(ColumnType column, Object value) throws ValueException {
         String text = text(value);
         int size = column.size();
         if (size > 0 && text.length() > size && text.codePointCount(0, text.length()) > size) {
             throw new ValueException("is longer than the " + size + " characters that the column holds");
         }
-        // H2 pads to a number of UTF-16 units, the others to a number of code points.
+        // Text that fills the column gets no padding, so it may end in a blank. This test counts UTF-16 units, as H2
+        // does when it pads; the other databases count code points.
         if (column.kind() == Kind.PADDED_TEXT && text.endsWith(" ") && text.length() < size) {
             throw new ValueException("ends in a blank, which a column of type " + column.name()
                     + " can't tell from its padding; use VARCHAR");
@@ -313,7 +324,10 @@ public final class ColumnValues {
         return value instanceof BigDecimal ? ConnectValues.toText(value) : value.toString();
     }
 
-    /** Returns the bytes for a column. Decoding Base64 gets a warning only if the value has a schema, since JSON without one has no other form for bytes. */
+    /**
+     * Converts a value for a column of bytes. Text that is decoded as Base64 gets a warning only if it has a schema. Without a schema there is no warning,
+     * since Base64 text is the only way in which plain JSON can carry bytes.
+     */
     private byte[] bytes(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
         byte[] bytes = Conversions.toBytes(value);
         if (schema != null && value instanceof String text && !text.isEmpty() && !text.startsWith("\\x")) {

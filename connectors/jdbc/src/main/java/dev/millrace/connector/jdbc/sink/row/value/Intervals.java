@@ -11,14 +11,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks durations and the text of intervals for the fields and digits that their column would drop. */
+/** Converts values for interval columns. It refuses a value with a part that the column would drop, such as minutes or further digits of a second. */
 final class Intervals {
 
     private static final Pattern DURATION =
             Pattern.compile("PT(-?\\d{1,15}H)?(-?\\d{1,9}M)?(-?\\d{1,9}(\\.\\d{1,9})?S)?");
     private static final Pattern FRACTION = Pattern.compile("(?i)(?<=:\\d\\d)\\.(\\d*[1-9])|\\.(\\d*[1-9])0* ?(?:S|$)");
 
-    /** Finds each of {@link ColumnType#INTERVAL_FIELDS}, unless it is 0, in the forms of ISO 8601 and SQL. */
+    /**
+     * One pattern for each of {@link ColumnType#INTERVAL_FIELDS}, from years to seconds. A pattern matches if an interval's text, in ISO 8601 or SQL form, has
+     * a value other than 0 for that field.
+     */
     private static final List<Pattern> FIELDS = Stream.of(
                     "[1-9]\\d* ?Y",
                     "[1-9]\\d* ?MON|^P[^T]*[1-9]\\d*M",

@@ -18,8 +18,9 @@ import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fits whole vectors to their columns, for a database that {@linkplain SqlTypes#keepsPlainValues keeps plain values}. It takes only values that
- * {@link ColumnValues} would pass unchanged or simply parse, and leaves all others to that class.
+ * Converts all values of a column at once, as a vector, without creating an object for each value. It serves databases whose drivers
+ * {@linkplain SqlTypes#keepsPlainValues take plain values as they are}. It accepts only values that {@link ColumnValues} would pass unchanged or simply parse,
+ * and leaves all other vectors to {@link ColumnValues}.
  */
 public final class PlainVectors {
 
@@ -129,7 +130,10 @@ public final class PlainVectors {
         return moments != null && moments.isWithin(rows, 1000 * firstMs, 1000 * lastMs) ? moments : null;
     }
 
-    /** Returns null if the function has {@link UsualText#NONE} for a row. */
+    /**
+     * Fills {@code results} with the function's result for each row that is not null, and returns it. Returns null if the function returns
+     * {@link UsualText#NONE} for any row.
+     */
     private static @Nullable ColumnVector map(
             ColumnVector given, int rows, ColumnVector results, IntToLongFunction function) {
         for (int row = 0; row < rows; row++) {

@@ -86,7 +86,7 @@ public final class TimeValues {
         return Objects.requireNonNull(ConnectValues.toJava(schema, count));
     }
 
-    /** Returns the class of {@code java.time} for the column's kind, or text for the database to read. */
+    /** Converts a value to the {@code java.time} type that suits the column. Text that can't be parsed here is returned as it is, for the database to parse. */
     Object fit(ColumnType column, Object value) throws ValueException {
         if (!(value instanceof String text)) {
             return fitted(
@@ -123,7 +123,7 @@ public final class TimeValues {
         }
     }
 
-    /** Returns the value for a text column, with a moment as local time. */
+    /** Returns a date or time as text for a text column. An {@link Instant} is written as the local time in {@link #zone}. */
     String text(Temporal time) throws ValueException {
         return time instanceof Instant || time instanceof LocalDateTime
                 ? SqlText.of(local(time))
