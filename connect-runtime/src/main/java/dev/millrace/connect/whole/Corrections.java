@@ -14,9 +14,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ahead in a partition for a correction: a later record with the key of a mirror's row that the target has refused. The sink then reads its input again,
- * and skips the rows that later records supersede. All transactions up to the correction become one, so no reader of the target misses a skipped row. Only
- * records outside steps need this, such as those of a first load. Task's thread only.
+ * Reads ahead in a partition to find the correction of a row that a mirror has sent and the target has refused. A correction is a later record with the same
+ * key. Once one is found, the sink reads its input again, and skips the records that later records supersede.
+ *
+ * <p>All source transactions up to the correction are then written as one transaction, so readers of the target never see a state in which a skipped row is
+ * missing. Only records that are written outside the steps of {@link SinkSteps} need this, such as those of a first load. Task's thread only.
  */
 public final class Corrections {
 
@@ -28,7 +30,10 @@ public final class Corrections {
         FOUND
     }
 
-    /** The rows after the refused one are watched too, since one statement may correct thousands. */
+    /**
+     * Limits the memory for the keys that a search watches. Besides the refused row's key, a search watches the keys of the rows after it, since one statement
+     * in the source may correct thousands of rows.
+     */
     private static final int WATCHED_BYTES_MAX = 16 << 20;
 
     private static final int KEY_OVERHEAD_BYTES = 128;
@@ -101,7 +106,7 @@ public final class Corrections {
         found.removeIf(done -> partitions.contains(done.partition));
     }
 
-    /** Forgets the corrections whose rows lie before these offsets. */
+    /** Forgets each finished search whose superseded records all lie before these written offsets, since the sink has no more records to skip for it. */
     public void onWritten(Map<TopicPartition, Long> offsets) {
         found.removeIf(done -> offsets.getOrDefault(done.partition, 0L) >= done.start + done.superseded.length());
     }
@@ -144,7 +149,10 @@ public final class Corrections {
         return false;
     }
 
-    /** Returns a record's own source batch, or that of the last correction after it, so that both are written together. */
+    /**
+     * Returns the source batch in which a record is to be written. That is the record's own source batch, unless a correction was found in a later source batch
+     * of the same mirror. The record then joins the latest such source batch, so that it is written together with the correction.
+     */
     @Nullable
     SourceBatch sourceBatchOf(ConsumerRecord<?, ?> record) {
         SourceBatch sourceBatch = SourceBatch.of(record);

@@ -4,12 +4,15 @@ import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The memory for the unfinished transactions of all sinks of a worker. Thread-safe. */
+/** Accounts for the memory in which all sinks of a worker buffer records until their transactions are complete. Thread-safe. */
 public final class HeldMemory {
 
     public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
 
-    /** The least read-ahead of a sink. With less than a few batches, it could not begin to write a large load before the load's end is known. */
+    /**
+     * The least number of bytes that a sink may read ahead, however many sinks share the memory. A sink begins to write a large load before the load's end is
+     * known only once it has buffered a full batch, so it needs room for a few batches.
+     */
     private static final long AHEAD_BYTES_MIN = 4 * WholeTransactions.BATCH_BYTES;
 
     private final long bytesMax;
@@ -24,7 +27,7 @@ public final class HeldMemory {
         used.addAndGet(bytes);
     }
 
-    /** Counts a sink that has got its first partition, or with -1 a sink that has lost its last. */
+    /** Changes the number of sinks that share the memory: by 1 when a sink gets its first partition, and by -1 when a sink loses its last partition. */
     void addSinks(int difference) {
         sinks.addAndGet(difference);
     }
@@ -34,7 +37,10 @@ public final class HeldMemory {
         return used.get() > bytesMax && sourceBatchBytes > bytesMax / 16;
     }
 
-    /** Returns the most bytes that one sink reads ahead. Those records are not converted yet, so they really take a quarter of their estimated size. */
+    /**
+     * Returns the most bytes that one sink may read ahead. The bytes are estimates that include a record's converted forms. Records that are read ahead are not
+     * converted yet, so they really take only a quarter of their estimated size.
+     */
     long aheadBytesMax() {
         return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, sinks.get())));
     }

@@ -10,14 +10,17 @@ import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt at a step. The writer may put records off, and gets those again in a further pass over the step's input. Task's thread only. */
+/**
+ * One attempt at a step, which is one transaction of the sink's writer. The writer may postpone records with {@link #putOff}. The step's input is then read
+ * again in a further pass, which delivers only the postponed records. Task's thread only.
+ */
 public final class OpenStep implements SinkStep {
     private final int restarts;
     private final boolean hasPlainInput;
     private final @Nullable SupersededRecords keys;
     private @Nullable OffsetSet superseded;
 
-    /** The records of this pass; null in the first, which has all. */
+    /** The records to deliver in this pass; null in the first pass, which delivers all records. */
     private @Nullable OffsetSet due;
 
     private OffsetSet putOff = new OffsetSet();
@@ -37,7 +40,10 @@ public final class OpenStep implements SinkStep {
         this.keys = restarts == 0 ? null : new SupersededRecords(scratch);
     }
 
-    /** Notes a record that has passed the transformations, and returns whether it belongs to this pass. */
+    /**
+     * Returns whether a record is to be delivered in this pass. Call it after the record has passed the transformations. In the first pass after a restart, it
+     * also notes the record's key for {@link #isSuperseded}.
+     */
     public boolean takes(SinkRecord record) {
         if (keys != null && due == null) {
             keys.add(record);

@@ -37,7 +37,10 @@ final class PartitionBuffer {
         private final Deque<Held> records = new ArrayDeque<>(1);
         long bytes;
 
-        /** The first high watermarks looked up after this run began. All records of its source batch lie below them. */
+        /**
+         * The first high watermarks that were looked up after this run's first record arrived. All records of the run's source batch lie below these
+         * watermarks.
+         */
         @Nullable
         Ends ends;
 
@@ -50,10 +53,11 @@ final class PartitionBuffer {
     final Deque<Run> runs = new ArrayDeque<>(1);
     long bytes;
 
-    /** The mirror that wrote the last record, and the turn of the task's loop in which that record arrived. */
+    /** The mirror that wrote the last polled record; null if no mirror wrote it. */
     @Nullable
     String mirror;
 
+    /** The turn of the task's loop in which the last polled record arrived. */
     long arrivalTurn = NONE;
 
     /** The next offset to read while this buffer is {@linkplain #park parked}; else {@link #NONE}. */
@@ -72,7 +76,8 @@ final class PartitionBuffer {
         long size = length(record.key()) + length(record.value());
         boolean differs = headers.length != lastHeaders.length;
         for (int i = 0; i < headers.length; i++) {
-            // Until its key and value are read, a header keeps the memory of its whole fetch.
+            // Read each header's key and value now. Kafka's client decodes them lazily, and until then the header keeps
+            // the buffer of its whole fetch in memory.
             String name = headers[i].key();
             byte[] value = headers[i].value();
             if (i < lastHeaders.length
@@ -152,7 +157,10 @@ final class PartitionBuffer {
         return before - bytes;
     }
 
-    /** Stops taking records, and drops those beyond a size, to read them again later. One more record stays, to show which source batch comes next. */
+    /**
+     * Parks this buffer: the partition's further records are not taken until {@link #resume} is called. The newest records are dropped until about
+     * {@code keptBytes} remain, and are read again later. One record beyond that size stays, so that the buffer still shows which source batch comes next.
+     */
     void park(long keptBytes) {
         Run run = runs.getLast();
         while (bytes - run.records.getLast().bytes() > keptBytes) {

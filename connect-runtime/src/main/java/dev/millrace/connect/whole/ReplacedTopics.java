@@ -7,7 +7,10 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The topics whose old rows a sink's writer is replacing, until they are complete. Task's thread only. */
+/**
+ * Tracks the replaced topics of a sink: topics that are being filled again, as after a reload, and whose new rows are to replace their old rows in the target.
+ * A topic is complete when its source or job has written all new rows to it. It is tracked until the sink has written those rows. Task's thread only.
+ */
 public final class ReplacedTopics {
     private static final long LOOK_MS = 100;
 

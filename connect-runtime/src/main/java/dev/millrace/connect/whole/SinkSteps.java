@@ -16,8 +16,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads a sink from position to position. Each step goes to the newest one, so a backlog is one step. A large step, such as a first load, begins
- * before its position is announced. Topics without positions pass through {@link WholeTransactions} between the steps. Task's thread only.
+ * Delivers a sink's records in steps. A step is one transaction that takes the target from one position to a later one. A position is a state that the source
+ * really had, given as an end offset for each partition.
+ *
+ * <p>Each step goes to the newest position, so a whole backlog is written in one step. A large step, such as a first load, begins even before the position at
+ * which it ends is announced. Topics without positions, called plain topics, are delivered between the steps by {@link WholeTransactions}. Task's thread only.
  */
 public final class SinkSteps {
     /** The operations of the sink task that the steps need. */
@@ -35,7 +38,10 @@ public final class SinkSteps {
     private enum Phase {
         /** No records are due. */
         IDLE,
-        /** The first batch is being read. It has a record of each new table, since creating a table later would end the transaction in some databases. */
+        /**
+         * The step's first batch is being read. That batch must have a record for each new table, so that the writer can create all tables at the start. In
+         * some databases, creating a table later would end the step's transaction.
+         */
         GATHERING,
         /** The step is being written before its end is known. It will end at the first position that covers its records. */
         STREAMING,
@@ -44,16 +50,22 @@ public final class SinkSteps {
         IN_PARTS
     }
 
-    /** Limits the delay of other topics while records wait for their position. */
+    /** The longest single wait for a position that buffered records need. The wait is short because it delays the records of other topics. */
     private static final long WAIT_MS_MAX = 10;
 
-    /** After so many waits for a position, the task waits in its polls instead. A consumer whose polls never wait may not get through a rebalance. */
+    /**
+     * After this many waits for a position in a row, the task spends its waiting time in the consumer's poll instead. It otherwise polls with a timeout of 0,
+     * and a consumer that is only polled that way may never finish a rebalance.
+     */
     private static final int WAITS_MAX = 50;
 
     /** A step that gets no records for this long is rolled back. Otherwise a task that has lost its brokers would keep rows locked that its successor needs. */
     private static final long SILENCE_MS_MAX = 30_000;
 
-    /** After this time without records, the step checks that its end offsets still exist, and a streaming step gives way to waiting tables. */
+    /**
+     * After this time without records, a step counts as stalled. It then checks that its end offsets still exist in their partitions. A stalled step in the
+     * phase {@code STREAMING} is rolled back instead if other tables are waiting for it.
+     */
     private static final long STALL_MS = 2_000;
 
     /** After this time without records, a task {@linkplain #rest rests} between its polls. */
@@ -85,16 +97,20 @@ public final class SinkSteps {
     /** The first offsets of the step. */
     private final Map<TopicPartition, Long> starts = new HashMap<>();
 
-    /** The offsets that the streaming step has reached, and those of the last one that was given up. No step streams again until a position covers those. */
+    /** The offsets that the open step has reached in the phase {@code STREAMING}. */
     private final Map<TopicPartition, Long> streamed = new HashMap<>();
 
+    /** The offsets that the last streaming step had reached when it was given up. No step streams again until a position covers these offsets. */
     private Map<TopicPartition, Long> givenUp = Map.of();
     private @Nullable Map<TopicPartition, Long> failedEnds;
 
     /** Whether the writer may still hold records from outside a step. An empty batch makes it write them before the next step opens. */
     private boolean needsFlush;
 
-    /** The end offsets of the topics without positions, which a step pauses. After a large step, they may catch up to these until {@link #plainUntilMs}. */
+    /**
+     * The end offsets of the topics without positions. These topics are paused during a step. So after a large step, the next step waits until they have
+     * reached these offsets, but at most until {@link #plainUntilMs}.
+     */
     private Map<TopicPartition, Long> plainEnds = Map.of();
 
     private long plainUntilMs;
@@ -133,7 +149,7 @@ public final class SinkSteps {
         return !goals.topics().isEmpty() || !replaced.names().isEmpty();
     }
 
-    /** Takes the topics that the writer is replacing. */
+    /** Sets the topics whose old rows the writer is replacing. */
     public void replace(Set<String> topics) {
         if (!replaced.names().equals(topics)) {
             replaced.set(topics);
@@ -154,8 +170,8 @@ public final class SinkSteps {
     }
 
     /**
-     * Waits for the next position if the task is idle, and no record can be due without one. Each poll costs the consumer and its brokers
-     * some work for each partition, so the rest grows with their number.
+     * Waits for the next position instead of polling, if the task is idle and no record can become due without a new position. Each poll costs the consumer and
+     * its brokers some work for every partition, so the more partitions the task has, the longer it waits.
      */
     public void rest(long nowMs) {
         boolean isIdle = phase == Phase.IDLE && !buffers.isHolding() && nowMs - QUIET_MS >= silentSinceMs;
@@ -253,8 +269,9 @@ public final class SinkSteps {
     }
 
     /**
-     * Looks for a position that ends the streaming step. Returns false if the step must be rolled back because other tables have waited too long: longer than the
-     * step had run when their wait began, which is the work that the rollback loses.
+     * Ends the phase {@code STREAMING} if a position now covers the records that the step has delivered. Returns false if the step must be rolled back, mainly
+     * because other tables have waited too long for it. They wait at most as long as the step had run when their wait began, since a rollback loses at least
+     * that much work.
      */
     private boolean followStream(long nowMs) {
         Set<String> topics = goals.topics();
@@ -384,7 +401,7 @@ public final class SinkSteps {
         abandon();
     }
 
-    /** Abandons the step. The records that it has streamed come again only when a position covers them. */
+    /** Abandons the step. If the step was streaming, its records are not streamed a second time: they are delivered again only when a position covers them. */
     private void giveUp() {
         givenUp = streamed.isEmpty() ? givenUp : Map.copyOf(streamed);
         abandon();
@@ -417,7 +434,10 @@ public final class SinkSteps {
         goals.onRebalance();
     }
 
-    /** Gives the step up after the writer has thrown. Returns the least pause before a retry, so that a large failing step does not keep the target busy. */
+    /**
+     * Gives the step up after the writer has thrown an exception. Returns the least pause before a retry, in milliseconds. The pause grows with the time that
+     * the step has run, so that a large step that keeps failing does not keep the target busy.
+     */
     public long onFailure(long nowMs) {
         if (step == null) {
             return 0;

@@ -10,7 +10,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** A numbered batch of a mirror's source transactions, or one commit of a query with row ids. A target applies all its records together. */
+/**
+ * Identifies a group of records that a target must apply together. The group is either a numbered batch of a mirror's source transactions, or one commit of a
+ * query whose rows have generated ids as their keys. For such a query, {@code mirror} holds the topic and partition of the records.
+ */
 record SourceBatch(String mirror, long number) {
 
     /** Returns null for a record without a valid number. */

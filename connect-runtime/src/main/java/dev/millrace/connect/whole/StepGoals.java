@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the positions for a sink, and chooses where its next step ends. Task's thread only. */
+/** Chooses where a sink's next step ends, from the positions that mirrors and jobs announce. Task's thread only. */
 final class StepGoals {
     private static final Logger LOG = LoggerFactory.getLogger(StepGoals.class);
 
@@ -68,7 +68,10 @@ final class StepGoals {
         return replaced.names().contains(topic) || positions().kindOf(topic) != Positions.Kind.PLAIN;
     }
 
-    /** Reads the topic of positions to its end after a rebalance, and at a topic's first records. Returns false if that fails; the poll is then repeated. */
+    /**
+     * Reads the topic in which positions are announced to its end. That is done only after a rebalance, and when a polled or replaced topic is seen for the
+     * first time. Returns false if the reading fails; the caller must then poll the same records again.
+     */
     boolean sync(Set<TopicPartition> polled) {
         List<String> unknown = Stream.concat(polled.stream().map(TopicPartition::topic), replaced.names().stream())
                 .filter(topic -> !syncedTopics.contains(topic))
@@ -143,7 +146,10 @@ final class StepGoals {
         return hasLostEnds ? reachable(goal) : goal;
     }
 
-    /** Returns the goal while topics are being replaced. It leaves them out until they are complete, and the position includes all their rows. */
+    /**
+     * Returns the goal while some topics are being replaced. The goal leaves a replaced topic out until two conditions hold: the topic is complete, and the
+     * position includes all its new rows.
+     */
     private Goal replacing(Position position, long nowMs) {
         ReplacedTopics.Complete complete = replaced.complete(nowMs);
         Map<TopicPartition, Long> needed = new HashMap<>(complete.ends());
@@ -154,7 +160,8 @@ final class StepGoals {
         Set<String> completed = new Goal(position, ends, Set.of()).covers(needed) ? complete.topics() : Set.of();
         ends.keySet().removeIf(each -> replaced.names().contains(each.topic()) && !completed.contains(each.topic()));
         if (completed.isEmpty() && replaced.areUnderWay()) {
-            // The source's other tables wait too, or readers would see them beside an outdated view.
+            // Topics that come from the same mirror as a replaced topic wait too. Otherwise readers would see their new
+            // rows beside the outdated rows of the replaced topic, such as a view of them.
             Set<String> waiting = positions().sharingSource(topics, replaced.names());
             ends.keySet().removeIf(each -> waiting.contains(each.topic()));
         }
@@ -168,8 +175,9 @@ final class StepGoals {
     }
 
     /**
-     * Returns no limit for the partitions whose further records belong to their writers' next position. Replaced topics are not among them,
-     * since their step may lock out readers.
+     * Returns the end offsets for a step that begins before its position is announced. A partition gets the end {@code Long.MAX_VALUE} if the sink has reached
+     * the last end that the partition's writer announced, since all further records belong to that writer's next position. Other partitions are left out. So
+     * are replaced topics, since the step that replaces their rows may lock out readers.
      */
     Map<TopicPartition, Long> openEnds(Goal reached) {
         Map<TopicPartition, Long> announced = positions().announced(topics);

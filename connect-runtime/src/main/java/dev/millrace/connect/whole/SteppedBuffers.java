@@ -67,7 +67,10 @@ final class SteppedBuffers {
         return buffers.values().stream().anyMatch(buffer -> buffer.firstOffset() >= 0);
     }
 
-    /** Buffers the polled records of stepped partitions, and returns the others. Records that are due skip an empty buffer, and go into {@code batch}. */
+    /**
+     * Buffers the polled records of the partitions that are delivered in steps, and returns the records of all other partitions. If a partition's buffer is
+     * empty, and its polled records all lie before {@code ends}, they go straight into {@code batch} instead.
+     */
     ConsumerRecords<byte[], byte[]> take(
             ConsumerRecords<byte[], byte[]> polled,
             Map<TopicPartition, Long> ends,
@@ -98,7 +101,10 @@ final class SteppedBuffers {
         return buffers.values().stream().allMatch(buffer -> Math.max(0, buffer.position(input)) >= buffer.endIn(ends));
     }
 
-    /** Returns the ends, with 0 for any beyond its partition's high watermark. That happens when a topic is recreated while its writer is stopped. */
+    /**
+     * Returns the given end offsets, but with 0 in place of each end that lies beyond its partition's high watermark, so that no step waits for that end. Such
+     * an end occurs when a topic is recreated while its writer is stopped.
+     */
     Map<TopicPartition, Long> reachable(Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Long> watermarks = Objects.requireNonNullElse(input.highWatermarks(buffers.keySet()), ends);
         Map<TopicPartition, Long> kept = new HashMap<>(ends);
@@ -110,7 +116,7 @@ final class SteppedBuffers {
         return bytesBefore(ends) == 0 && areRead(ends);
     }
 
-    /** Returns the size of the buffers that hold a record before their end. */
+    /** Returns the total bytes of the buffers that hold at least one record before their partition's offset in {@code ends}. */
     long bytesBefore(Map<TopicPartition, Long> ends) {
         return buffers.values().stream()
                 .filter(buffer -> buffer.hasRecordBefore(buffer.endIn(ends)))
@@ -123,7 +129,10 @@ final class SteppedBuffers {
         return buffers.values().stream().anyMatch(buffer -> buffer.endIn(ends) > 0 && buffer.position(input) <= 0);
     }
 
-    /** Moves records before the ends into a batch until it is full. The first batch of a step still gets a record of each partition. */
+    /**
+     * Moves buffered records that lie before {@code ends} into a batch, until the batch is full. The first batch of a step gets at least one record from each
+     * partition that has such a record, even if the batch is already full.
+     */
     void release(
             Map<TopicPartition, Long> ends,
             Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch,
@@ -139,7 +148,10 @@ final class SteppedBuffers {
         }
     }
 
-    /** Resumes the partitions that the step needs, and parks those whose records beyond the ends exceed their share of the memory. */
+    /**
+     * Decides which partitions the consumer reads on. It resumes a partition whose buffer is empty or has records before {@code ends}. It parks any other
+     * partition whose buffer exceeds its share of the memory: the consumer seeks to that partition's end, and so fetches none of its backlog.
+     */
     void steer(Map<TopicPartition, Long> ends) {
         long share = memory.shareOf(buffers.values());
         for (PartitionBuffer buffer : buffers.values()) {

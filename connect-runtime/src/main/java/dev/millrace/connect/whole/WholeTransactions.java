@@ -25,15 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}es, in the order of their numbers. It does so for the topics
- * without positions; {@link SinkSteps} leads the others.
+ * Decides which consumed records a sink gets next, so that each batch has only whole {@link SourceBatch}es, in the order of their numbers. This class handles
+ * the topics without positions; {@link SinkSteps} handles the others.
  *
- * <p>A consumer sees the first record of a source batch only after all its records are written. So they all lie below the high watermarks that are looked up
- * afterwards. A source batch is whole when each partition has reached its watermark or shows another source batch. Only buffered records decide this, so a seek
- * or a number that goes back needs no special care.
+ * <p>As a rule, a source batch is written in one Kafka transaction, so a consumer sees its first record only after all its records are written. All its records
+ * therefore lie below any high watermarks that are looked up afterwards. A source batch is whole when each partition has either been read up to its watermark,
+ * or has delivered a record of another source batch. This test looks only at the buffered records, and remembers no earlier numbers. So it still works after a
+ * seek, or when a mirror's numbers go back.
  *
- * <p>A partition that is far ahead is parked: the consumer seeks to its end, and comes back later. With a pause, the consumer would keep a whole fetch for each
- * partition. Task's thread only.
+ * <p>A partition that is read far ahead of the others is parked: the consumer seeks to the partition's end, and seeks back when the records are needed. The
+ * partition is not paused, because the consumer would keep a whole fetch in memory for each paused partition. Task's thread only.
  */
 public final class WholeTransactions {
 
@@ -83,7 +84,10 @@ public final class WholeTransactions {
     private boolean hasPartitions;
     private boolean holding;
 
-    /** Limits {@link #keepFetchesShort}, so that the task does not spin while a source batch waits for an open transaction. */
+    /**
+     * How many more times {@link #keepFetchesShort} may resume a partition before further records are released. Without this limit, the task would spin while a
+     * source batch waits for an open Kafka transaction.
+     */
     private int readsAheadLeft;
 
     private long turn;
@@ -140,7 +144,10 @@ public final class WholeTransactions {
         stepped.onSeek(partition);
     }
 
-    /** Moves the buffers of topics that have gained or lost their positions to or from {@link #stepped}. Returns the stepped topics. */
+    /**
+     * Moves the buffers of topics that have gained positions to {@link #stepped}, and takes back the buffers of topics that have lost them. Returns the topics
+     * that are now delivered in steps.
+     */
     Set<String> sortBuffers(Predicate<String> isStepped) {
         holding |= stepped.exchange(buffers, isStepped);
         return steppedTopics();
@@ -154,7 +161,7 @@ public final class WholeTransactions {
         return buffers.keySet();
     }
 
-    /** Returns the ends of the plain partitions; none if the brokers don't answer. */
+    /** Returns the high watermarks of the partitions that are not delivered in steps; an empty map if the brokers don't answer. */
     Map<TopicPartition, Long> plainEnds() {
         return Objects.requireNonNullElse(buffers.isEmpty() ? null : input.highWatermarks(buffers.keySet()), Map.of());
     }
@@ -281,7 +288,9 @@ public final class WholeTransactions {
         return batchBytes > before;
     }
 
-    /** Returns the lowest source batch of each mirror among those that are first in a buffer. */
+    /**
+     * Returns the source batch to deliver next for each mirror. That is the one with the lowest number among the source batches at the heads of the buffers.
+     */
     private Collection<SourceBatch> nextSourceBatches() {
         Map<String, SourceBatch> next = new LinkedHashMap<>();
         for (PartitionBuffer buffer : buffers.values()) {
@@ -328,7 +337,9 @@ public final class WholeTransactions {
         if (!buffer.runs.isEmpty()) {
             return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
-        // A plain copy can become a mirror, so only a recent record proves that a topic is not the mirror's.
+        // An empty buffer may still get records of this source batch if the same mirror wrote its last record. If no
+        // mirror wrote that record, the topic's source may have become a mirror since. So only a record that arrived in
+        // or after the turn of the watermarks' lookup rules the partition out.
         return !input.isPaused(buffer.partition)
                 && (buffer.mirror == null
                         ? buffer.arrivalTurn < limits.turn()
@@ -369,7 +380,10 @@ public final class WholeTransactions {
         keepFetchesShort();
     }
 
-    /** Resumes a parked partition when all others are almost read. The consumer would otherwise send an empty fetch, and wait for its timeout. */
+    /**
+     * Resumes one parked partition when all unparked partitions are read almost to their ends. The consumer's next fetch would otherwise find no records, and
+     * the task would lose time until that fetch times out.
+     */
     private void keepFetchesShort() {
         Ends known = ends;
         if (known == null) {

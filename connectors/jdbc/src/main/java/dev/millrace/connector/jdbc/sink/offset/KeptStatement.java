@@ -6,7 +6,10 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A statement that is prepared once for each connection, and closed with it. Some drivers take longer to prepare it than to run it. */
+/**
+ * Keeps one prepared statement for as long as its connection lives, since some drivers take longer to prepare a statement than to run it. The statement is
+ * closed together with the connection.
+ */
 final class KeptStatement {
     interface Use {
         void run(PreparedStatement statement) throws SQLException;
@@ -26,7 +29,10 @@ final class KeptStatement {
         isValid = false;
     }
 
-    /** Runs work with the statement. After a failure, which may close it or leave a batch in it, the next use prepares it again. Database's thread only. */
+    /**
+     * Runs work with the statement. A failure may close the statement or leave an unsent batch in it, so the next call after a failure prepares a new
+     * statement. Database's thread only.
+     */
     void use(Connection connection, Use use) throws SQLException {
         if (!connection.equals(owner)) {
             statement = null;

@@ -51,7 +51,7 @@ public final class KeyChanges {
         }
     }
 
-    /** Adds the keys of a block of rows. {@code record} is any record of the block, and only tells its partition. */
+    /** Adds the keys of a block of rows. {@code record} may be any record of the block, since only its topic and partition are read. */
     public void add(SinkRecord record, RowBlock rows) {
         @Nullable Object[] key = new Object[rows.target().keys()];
         if (key.length == 0) {

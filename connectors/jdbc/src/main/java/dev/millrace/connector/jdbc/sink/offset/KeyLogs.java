@@ -28,11 +28,15 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its rows from those of
- * other writers.
+ * Stores which keys each partition has written to each table, in one log for each partition and table. After a topic is deleted, these logs are the only way to
+ * tell that topic's rows from the rows of other writers. A log is extended in the same transaction that writes the rows.
  *
- * <p>A log is a series of rows in the table of offsets, numbered -2, -3 and so on in the partition column. The first row has the log's {@link Origin}, and the
- * others have changes of a {@link KeySet}. The offset column counts the changes so far. The row lock on a partition's stored offset guards its logs.
+ * <p>A log is stored as a series of rows in the table of offsets, which have the numbers -2, -3 and so on in the partition column. The first row holds the
+ * log's {@link Origin}. Each further row holds changes: hashes of keys that were written or deleted, as {@link KeySet} defines them. The offset column holds
+ * the number of changes up to and including that row.
+ *
+ * <p>A task adds to a partition's logs only after it has updated the partition's stored offset in the same transaction. The database's lock on the row of that
+ * offset thus keeps two tasks from adding to one log at once.
  */
 public final class KeyLogs {
 
@@ -49,7 +53,10 @@ public final class KeyLogs {
     }
 
     public record Log(String owner, String id, Origin origin) {
-        /** Returns whether the log is closed because its partition has started over. A sealed log has a random id, so that no task adds to it. */
+        /**
+         * Returns whether the log is sealed: closed for good, because its topic was recreated or its partition is written again from the beginning. Tasks find
+         * their log by an id that is derived from its origin. Sealing replaces that id with a random one, so no task adds to the log any more.
+         */
         public boolean isSealed() {
             return !id.equals(origin.id());
         }
@@ -62,16 +69,25 @@ public final class KeyLogs {
 
     private static final int FIRST = -2;
 
-    /** The number of changes of a log with too many keys. Such a log keeps only a sample of them, enough to recognize its source. */
+    /**
+     * Stands in place of the number of changes, to mark a log that has got too many keys. Such a log takes no more changes. It keeps only a sample of its keys,
+     * which is enough to recognize the source of its rows.
+     */
     private static final long OVERFLOWED = -1;
 
-    /** Bounds the memory of a compaction. A log keeps at least half as many keys. */
+    /**
+     * A log with more changes than this is compacted: rewritten with one entry for each key that still exists. The limit bounds the memory that a compaction
+     * needs. If more than half this many keys remain afterwards, the log is marked as {@link #OVERFLOWED}.
+     */
     private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
 
-    /** So many changes fit into MySQL's type TEXT. */
+    /** The most changes in one row of a log. The limit makes their Base64 text fit into a column of MySQL's type TEXT. */
     static final int CHANGES_PER_ROW = 4_096;
 
-    /** A small log is compacted at 200 rows. A long one costs more to rewrite, so it gets one more row for each 200 changes. */
+    /**
+     * A small log is compacted when it has more than 200 rows. A long log costs more to rewrite, so the limit grows by one row for every 200 changes. For
+     * example, a log with 100,000 changes may have 700 rows.
+     */
     private static final int ROWS_PER_COMPACTION = 200;
 
     private final Database database;
@@ -82,7 +98,9 @@ public final class KeyLogs {
     private final String owner;
     private final String inputOwner;
     private final String insert;
-    /** Caches the last committed row of each log that this task adds to. That spares each transaction a query for each table. */
+    /**
+     * Caches the last committed row of each log that this task adds to. Without the cache, every transaction would have to query the end of each of its logs.
+     */
     private final Map<Origin, Tail> tails = new HashMap<>();
 
     private final Map<Origin, Tail> uncommitted = new HashMap<>();
@@ -99,8 +117,8 @@ public final class KeyLogs {
     }
 
     /**
-     * Adds changes, in the transaction that has moved their partitions' stored offsets. As a rule, that takes one round trip. It uses plain JDBC,
-     * since Jdbi would take longer than the rows of a small transaction.
+     * Appends changes to their logs, as a rule in one round trip. Call it in the transaction that has moved the stored offsets of their partitions. This method
+     * uses plain JDBC, since Jdbi's overhead would exceed the time for writing the rows of a small transaction.
      */
     void append(Handle handle, Map<Origin, long[]> changes) throws SQLException {
         uncommitted.clear();
@@ -109,7 +127,8 @@ public final class KeyLogs {
         }
         try (PreparedStatement batch = handle.getConnection().prepareStatement(insert)) {
             for (Map.Entry<Origin, long[]> some : changes.entrySet()) {
-                // Only onCommit caches the tail again, so after a failure it is read from the table.
+                // The tail leaves the cache here, and only onCommit puts it back. So if this transaction fails, the
+                // next one reads the log's end from the table.
                 Tail known = tails.remove(some.getKey());
                 Tail tail = known != null ? known : open(handle, batch, some.getKey());
                 if (tail.end().changes() != OVERFLOWED) {
@@ -204,7 +223,7 @@ public final class KeyLogs {
         return new KeySet(changes).stream();
     }
 
-    /** Returns as many changes as fit into one row. */
+    /** Encodes the changes from index {@code from} on as Base64 text, but only as many as fit into one row of a log. */
     static String encode(long[] changes, int from) {
         int count = Math.min(CHANGES_PER_ROW, changes.length - from);
         ByteBuffer bytes = ByteBuffer.allocate(count * Long.BYTES);
@@ -239,7 +258,10 @@ public final class KeyLogs {
                 .toList();
     }
 
-    /** Seals the logs of topics that are gone. Their keys then name former rows, which may be deleted unless a new topic writes them again. */
+    /**
+     * Seals the logs of topics that are gone, so that no task adds to them. The keys in a sealed log identify former rows: rows that an earlier topic has left
+     * in the table. Such a row may be deleted later, unless a present topic has written its key again.
+     */
     void seal(Predicate<Origin> isGone) {
         invalidate();
         String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
@@ -264,7 +286,10 @@ public final class KeyLogs {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
-    /** Stores a checksum of the input for each of these topics that has a key log, and deletes the checksums of topics without a log. */
+    /**
+     * Stores a checksum of the settings that select the rows of these topics. A checksum is kept only for a topic that has a key log: topics without a log are
+     * skipped, and their old checksums are deleted.
+     */
     public void noteInput(Set<String> topicIds, long checksum) {
         Map<String, Long> stored = inputs();
         Map<String, Long> wanted = new HashMap<>(stored);
@@ -281,7 +306,10 @@ public final class KeyLogs {
         }
     }
 
-    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their stored offsets that changes nothing. */
+    /**
+     * Keeps the connector's tasks from writing until the transaction of {@code handle} ends. To that end, it locks the rows of their stored offsets with an
+     * UPDATE that changes no value.
+     */
     public void lock(Handle handle) {
         handle.execute(dialect.update(table, columns.subList(0, 1), columns.subList(0, 1)), connector, connector);
     }

@@ -7,8 +7,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of rows, as hashes of 63 bits. The lowest bit marks a delete in a list of changes. Hashes are stored, so they must never change.
- * One thread.
+ * A set of row keys, each represented by a hash of 63 bits in a long. The set is built from a list of changes. In a change, the remaining lowest bit is 1 if
+ * the key was deleted, and 0 if it was written. The hashes are stored in the target database, so the hash function must never change. One thread.
  */
 public final class KeySet {
 

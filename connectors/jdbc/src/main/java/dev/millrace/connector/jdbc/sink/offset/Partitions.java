@@ -36,12 +36,15 @@ import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a task's {@link Progress} and waiting rows consistent with the offsets in the database. With {@code exactly.once} those offsets decide where a partition
- * continues, also when the database has lost commits.
+ * Keeps a task's {@link Progress}, and its rows that wait for a foreign key, consistent with the offsets that are stored in the target database. With
+ * {@code exactly.once}, the stored offsets decide where a partition continues. So if the database loses commits, the task reads the lost records again.
  */
 public final class Partitions {
 
-    /** The change of the stored offsets by one transaction. That transaction may run on the database's thread while the task goes on. */
+    /**
+     * Describes how one transaction changes the stored offsets. The transaction may run on the database's thread while the task's thread continues with other
+     * work.
+     */
     public final class Move {
         private final List<SinkRecord> beforeStored = new ArrayList<>();
         private final List<SinkRecord> afterStored = new ArrayList<>();
@@ -50,7 +53,10 @@ public final class Partitions {
         private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
         private final Map<TopicPartition, StoredOffset> moved;
 
-        /** @param covered all records that the offsets pass, if {@code done} has only each partition's last one; else null */
+        /**
+         * @param covered null if {@code done} lists all finished records. If {@code done} may list only the last record of each partition, this parameter has
+         *     all records that the offsets move past
+         */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
             progress.split(done, ending, afterStored);
             progress.split(later, beforeStored, beginning);
@@ -101,7 +107,10 @@ public final class Partitions {
             }
         }
 
-        /** Returns the work that stores this move in a transaction, and logs the keys that {@code rows} supplies. */
+        /**
+         * Returns the work that stores the new offsets within a transaction. If the sink keeps {@link KeyLogs}, this method calls {@code rows} at once to
+         * collect the keys that the transaction changes, and the returned work appends those keys to the logs.
+         */
         public HandleConsumer<SQLException> storeWith(Consumer<KeyChanges> rows) {
             KeyLogs logs = keyLogs;
             if (logs == null) {
@@ -116,7 +125,10 @@ public final class Partitions {
             };
         }
 
-        /** Takes the new offsets over while their transaction is still open. {@link Partitions#endStep} undoes that after a rollback. */
+        /**
+         * Makes the task use the new offsets although their transaction is still open. If the transaction is rolled back, {@link Partitions#endStep} restores
+         * the previous offsets.
+         */
         public void applied() {
             from.forEach((partition, offset) -> offsetsBeforeStep.putIfAbsent(partition, Optional.ofNullable(offset)));
             committed();
@@ -165,7 +177,9 @@ public final class Partitions {
     public Map<TopicPartition, Long> open(
             Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
-        if (keyLogs != null) { // Seal old topics' logs now: Restarts does so only at a record, and none may come.
+        if (keyLogs != null) {
+            // Seal the logs of earlier topics of the same name now. Restarts seals them only when a record arrives, and
+            // the recreated topic may never get a record.
             keyLogs.seal(log -> !log.topicId().isEmpty()
                     && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
         }
@@ -190,7 +204,11 @@ public final class Partitions {
         return seeks;
     }
 
-    /** Rewinds a partition that has lost just its last written record. It would deliver nothing, so only an earlier record can reveal the loss. */
+    /**
+     * Seeks to the beginning of each partition that has lost exactly one written record, its last. The sink normally starts by reading that record again, to
+     * check it. Such a partition would then deliver nothing, and the loss would go unnoticed. Reading from the beginning delivers an earlier record than the
+     * sink expects, which reveals the loss.
+     */
     private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
         Set<TopicPartition> withOffset = seeks.keySet().stream()
                 .filter(partition -> progress.stored(partition) != null)
@@ -204,8 +222,12 @@ public final class Partitions {
     }
 
     /**
-     * Returns the stored state of a partition. A recreated topic may spread its keyless records over other partitions than the old one did, so comparing one
-     * partition with its digest would miss rows that the table has. Such a partition gets a stale offset without a digest, which rules that comparison out.
+     * Returns the stored state of a partition, or a substitute that keeps {@link Restarts} from duplicating rows without a key.
+     *
+     * <p>After a topic is recreated, {@link Restarts} compares each partition's first records with the digest stored for that partition, and skips them if they
+     * match. But the recreated topic may spread its records differently over its partitions, and the comparison would then overlook rows that the table already
+     * has. That can happen if this partition has no stored offset although another partition of the old topic has written rows without a key, or if the topic
+     * now has fewer partitions. In both cases, this method returns an offset of the old topic without its digest, so that no comparison is tried.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);
@@ -271,7 +293,10 @@ public final class Partitions {
         return progress.fresh(records, full);
     }
 
-    /** The fast path of {@link #fresh}: accepts records that simply continue their partitions while no row waits. Returns false if they need that method. */
+    /**
+     * The fast path of {@link #fresh}: accepts the records if no row waits for a foreign key, and each record follows the last accepted one of its partition.
+     * Returns false if the caller must pass the records to {@link #fresh} instead.
+     */
     public boolean continueWith(List<SinkRecord> records) {
         List<SinkRecord> deciding = records instanceof ColumnarSinkRecords
                 ? List.of(records.get(0), records.get(records.size() - 1))
@@ -279,7 +304,7 @@ public final class Partitions {
         return waiting.isEmpty() && progress.continueWith(deciding, offsets != null);
     }
 
-    /** Returns whether none of these records' partitions has waiting rows or a stale offset, or is to be read again. */
+    /** Returns whether all partitions of these records are in the normal state: no row waits, the stored offset is not stale, and no rewind is pending. */
     public boolean areRegular(List<SinkRecord> records) {
         Set<TopicPartition> irregular = new HashSet<>(progress.partitions());
         irregular.removeIf(partition ->
@@ -314,7 +339,10 @@ public final class Partitions {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(ends, List.of(), batches);
     }
 
-    /** Notes in a transaction that waiting records are done. Any task of the connector may do that. */
+    /**
+     * Deletes the entries that mark these records as waiting from the table of offsets, within the given transaction. Any task of the connector may call this,
+     * even for another task's records.
+     */
     public void endWait(Handle handle, List<SinkRecord> records) {
         if (offsets != null && !records.isEmpty()) {
             records.stream()

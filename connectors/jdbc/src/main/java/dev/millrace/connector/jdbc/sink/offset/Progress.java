@@ -15,13 +15,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the written offsets of a task's partitions, and decides where the worker reads on.
+ * Tracks up to which offsets a task's partitions are written, and decides at which offsets the worker continues to read.
  *
- * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them silently. Its id shows that. Not all
- * workers know ids, and a topic can lose its last records in a crash, so reading also starts one record earlier, and that record must be the last written one.
+ * <p>A stored offset is not trusted blindly. If its topic was deleted and recreated, continuing at that offset would silently skip the first records of the
+ * recreated topic. A changed topic id reveals this case. But not all workers know topic ids, and a topic can also keep its id and lose its last records in a
+ * crash. So reading starts one record before the stored offset, and that record must have the timestamp of the last written record.
  *
- * <p>An offset that was stored for another table would skip records that this table lacks. So reading then starts at the worker's offset, and the stored offset
- * is stale if the worker's is lower.
+ * <p>The settings may also name another table than the one that the offset was stored for. Continuing at the stored offset would then skip records that the new
+ * table lacks. So reading starts at the worker's own offset. If the worker then delivers a record that was written to the old table, the stored offset counts
+ * as a {@link StaleOffset}.
  */
 public final class Progress {
 
@@ -29,9 +31,15 @@ public final class Progress {
 
     private enum Reading {
         NORMAL,
-        /** Records are dropped until {@link Progress#takeSeeks} rewinds the worker. An earlier seek would not keep it from redelivering a failed batch. */
+        /**
+         * Records are dropped until {@link Progress#takeSeeks} tells the worker to seek back. The seek has to wait for that call, because the worker delivers a
+         * failed batch again even after a seek.
+         */
         REWINDING,
-        /** Records are read and dropped, since waiting rows fill the memory. Unlike a pause, this shows whether the topic's source is still at work. */
+        /**
+         * Records are read and dropped, to be read again later, because the partition has no memory for more waiting rows. The partition is not paused, since
+         * the arriving records show whether the topic's source is still writing.
+         */
         SKIMMING,
         /** Records are dropped because the stored offset is a {@link StaleOffset}. */
         STALE
@@ -63,12 +71,16 @@ public final class Progress {
         /** The offset of the first dropped record, from which the worker must deliver again; else {@link #NONE}. */
         long resumeAt = NONE;
 
-        /** The offsets after the last accepted record, and after the highest delivered one. */
+        /** The offset after the last record that was accepted rather than dropped. */
         long accepted;
 
+        /** The offset after the highest record that {@link Progress#fresh} has got, whether accepted or dropped. */
         long seen;
 
-        /** Set when skimming begins, if records up to this offset were seen before and can be skipped. */
+        /**
+         * The offset to which the worker may seek forward when {@code SKIMMING} begins, because the records before it were delivered once already; else
+         * {@link #NONE}.
+         */
         long skipTo = NONE;
 
         boolean begun;
@@ -167,7 +179,7 @@ public final class Progress {
         }
     }
 
-    /** Takes over the offsets of a committed transaction, and forgets the waiting records that it has dealt with. */
+    /** Adopts the offsets that a transaction has stored. The records in {@code beforeStored} have been delivered again, so they no longer count as unread. */
     void moved(Map<TopicPartition, StoredOffset> to, List<SinkRecord> beforeStored) {
         to.forEach((partition, stored) -> state(partition).stored = stored);
         beforeStored.forEach(record -> state(partition(record)).unread.remove(record.originalKafkaOffset()));
@@ -180,7 +192,8 @@ public final class Progress {
     }
 
     /**
-     * Takes over the database's state of a partition. Returns whether the partition is read again from there.
+     * Replaces the task's view of a partition with the state that is stored in the database. Returns whether the partition must be read again: that is so if
+     * the database has lost commits, or lists other waiting records than the task knows.
      *
      * @param waiting the offsets of the task's waiting rows
      */
@@ -265,7 +278,10 @@ public final class Progress {
         return true;
     }
 
-    /** Returns the cause if a record shows that the stored offset is stale; else null. A gap proves nothing, since compaction leaves gaps too. */
+    /**
+     * Returns the cause if a record shows that the stored offset is stale; else null. A record beyond the expected offset is no sign of staleness, since
+     * compaction may have removed the records in between.
+     */
     private static StaleOffset.@Nullable Cause staleness(SinkRecord record, PartitionState state) {
         StoredOffset stored = state.stored;
         long offset = record.originalKafkaOffset();
@@ -337,7 +353,7 @@ public final class Progress {
         return seeks;
     }
 
-    /** Returns the first offset that was delivered and dropped, or the highest long. */
+    /** Returns the offset of the first record that was dropped and must be delivered again; {@code Long.MAX_VALUE} if there is none. */
     long firstDropped(TopicPartition partition) {
         PartitionState state = states.get(partition);
         return state == null || state.resumeAt == NONE ? Long.MAX_VALUE : state.resumeAt;

@@ -21,12 +21,16 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how a partition with a {@link StaleOffset} goes on. It is written from its beginning if that can't duplicate rows: its records have keys, or its table
- * is empty. Otherwise its first records must match the digest of those already written, and writing continues after them. No row is deleted.
+ * Decides how a partition with a {@link StaleOffset} continues, for example after its topic was deleted and recreated. This class never deletes rows of the
+ * target table.
+ *
+ * <p>The partition is written again from its beginning if that can't duplicate rows: either its records have keys, or its table is empty. Otherwise the
+ * partition's first records are compared with the stored digest of the records that the table already has. If they match, writing continues after them. If they
+ * differ, or can't be compared, the task fails.
  */
 final class Restarts {
 
-    /** Compares the first records of a new topic with those of the old one. */
+    /** Checks that a partition of a recreated topic begins with the same records that the sink has written from the old topic, by comparing their digests. */
     private final class Comparison {
         final StaleOffset stale;
         final RecordDigest expected;
@@ -78,7 +82,7 @@ final class Restarts {
     /**
      * Adds delivered records to the comparisons that are under way.
      *
-     * @throws ConnectException when they differ from the records that their table has
+     * @throws ConnectException when the records differ from those that were written to their table before
      */
     void compare(List<SinkRecord> records) {
         for (int i = 0; i < records.size() && !comparisons.isEmpty(); i++) {
@@ -101,10 +105,10 @@ final class Restarts {
     }
 
     /**
-     * Replaces stale offsets, and returns the offsets to read their partitions from.
+     * Resolves the stale offsets that were found so far. Returns the offset from which each affected partition must be read next.
      *
-     * @param reload compares the task's stored offsets with the database
-     * @throws ConnectException when rows would double
+     * @param reload reads the task's stored offsets from the database again
+     * @throws ConnectException when writing a partition again would duplicate rows
      */
     Map<TopicPartition, Long> endBatch(Runnable reload) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
@@ -117,8 +121,8 @@ final class Restarts {
         }
         beginAgain(harmless, seeks);
         if (!doubling.isEmpty()) {
-            // Another task may have found the table empty, removed the stored offsets of the topic, and written to it
-            // since.
+            // Read the stored offsets again before comparing or failing. Another task may have found the table empty,
+            // removed the topic's stored offsets, and begun to fill the table. Our offsets are then no longer stale.
             reload.run();
             doubling.retainAll(progress.staleOffsets());
             doubling.forEach(stale -> beginComparison(stale, seeks));
@@ -169,7 +173,9 @@ final class Restarts {
             }
         }
         if (!topicIds.isEmpty()) {
-            // Their other partitions start over too, or they would find the table filled by the new rows.
+            // These topics start over although their records have no keys, as when their table is empty. Remove the old
+            // offsets of their other partitions too. Otherwise those partitions would later find rows in the table, and
+            // could not start over.
             offsets.read().forEach((partition, stored) -> {
                 if (Objects.requireNonNull(stored.offset()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
                     removed.put(partition, null);

@@ -33,8 +33,11 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores which rows of a table came from a topic that a reload or recompute has ended, until the new topic's rows replace them. The list is kept in the table of
- * offsets, so it outlasts topics and data folders. A topic's row 0 has its {@link Header}, which is written last, and the others have {@link RowHashes}.
+ * Stores, for a topic that a reload or recompute has ended, the list of the rows that the topic has written to its tables. The list is kept until the rows of
+ * the topic's successor replace those rows. It is stored in the target's table of offsets, so it survives the loss of topics and data folders.
+ *
+ * <p>A list is a series of numbered rows in the table of offsets. Row 0 holds the {@link Header}, and is written last. The other rows hold the hashes of the
+ * listed rows, as computed by {@link RowHashes}.
  */
 public final class RowsToReplace {
     public record Header(List<Form> forms) {
@@ -145,7 +148,7 @@ public final class RowsToReplace {
                         handle -> handle.execute(dialect.insert(store, columns), owner, topic, number, 0L, text)));
     }
 
-    /** Returns the number of a table's committed rows if the topic's list has all of them; else nothing. */
+    /** Returns the number of a table's committed rows if every one of them is in the topic's list of rows to replace; else an empty result. */
     public OptionalLong countIfAll(String topic, Header header, Catalog.Table table) {
         var listed = new AtomicLong();
         long all = find(topic, header, table, deletes -> listed.addAndGet(deletes.size()));
@@ -164,7 +167,10 @@ public final class RowsToReplace {
         return all > listed.get();
     }
 
-    /** Passes {@code deletes} a delete for each listed row of a table, and returns the table's size. A list too large for the memory takes several scans. */
+    /**
+     * Scans a table for the rows that are in the topic's list, and passes a delete for each of them to {@code deletes}. Returns the number of all rows in the
+     * table. If the list is too large for the memory, it is loaded in parts, and the table is scanned once for each part.
+     */
     public long find(String topic, Header header, Catalog.Table table, Consumer<List<SinkRow>> deletes) {
         List<Form> forms = new ArrayList<>(header.forms());
         forms.removeIf(form -> !form.table().equals(table.name().parts()));

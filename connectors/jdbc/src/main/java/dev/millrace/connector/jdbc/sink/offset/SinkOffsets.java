@@ -38,11 +38,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the {@link StoredOffset} of each partition in a table beside the rows. An offset moves in the transaction that writes the rows, and only from its last
- * known value. That fences a zombie task: once its successor has moved the offset, it can write no more.
+ * Stores the {@link StoredOffset} of each partition in a table of the target database, the table of offsets. An offset is updated in the transaction that
+ * writes the rows, and only if it still has the value that the task last saw. That fences a zombie task: once its successor has moved the offset, the zombie's
+ * transactions fail.
  *
- * <p>A record before the stored offset that still waits for a foreign key has a row of its own, with the topic {@code TOPIC/OFFSET}. The transaction that writes
- * the record deletes that row, so the record too is written only once.
+ * <p>The stored offset may move past a record that is not written yet because it waits for a foreign key. Each such record gets its own row in the table of
+ * offsets, with {@code TOPIC/OFFSET} in the topic column, for example {@code orders/42}. The transaction that finally writes the record deletes that row, so a
+ * waiting record too is written exactly once.
  */
 public final class SinkOffsets {
 
@@ -111,8 +113,8 @@ public final class SinkOffsets {
     }
 
     /**
-     * Creates the table if it is missing, and returns whether it was. A user without the right to create tables can
-     * use an administrator's; even IF NOT EXISTS needs that right.
+     * Creates the table of offsets if it is missing, and returns whether it was missing. The table is looked up first, because even CREATE TABLE IF NOT EXISTS
+     * needs the right to create tables. A user without that right can thus work with a table that an administrator has created.
      */
     public boolean createTable() {
         boolean missing = !findTable();
@@ -140,7 +142,7 @@ public final class SinkOffsets {
         return found != null;
     }
 
-    /** Adds the optional columns that the table lacks. The sink works without them, so a missing right or a lock is only logged. */
+    /** Adds the optional columns that the table lacks. The sink works without them, so a failure, such as a missing right or a locked table, is only logged. */
     private void addColumns() {
         for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
             try {
@@ -201,7 +203,7 @@ public final class SinkOffsets {
         return new Column(database.catalog().folded(column.name()), column.type(), column.key());
     }
 
-    /** Returns the connectors that have stored a topic id that this connector has stored too. They thus read from the same cluster. */
+    /** Returns the connectors that are known to read from the same Kafka cluster as this connector: those that have stored one of the same topic ids. */
     public Set<String> peers() {
         int idAt = REQUIRED.size() + 1;
         if (columns.size() <= idAt) {
@@ -227,7 +229,10 @@ public final class SinkOffsets {
                 : null;
     }
 
-    /** Returns the logs of written keys; null unless the settings have the sink delete the rows of former topics. */
+    /**
+     * Returns the logs of written keys. Returns null unless the sink is configured to delete the rows that earlier topics have left, and the table of offsets
+     * has a column for the logs.
+     */
     public @Nullable KeyLogs keyLogs() {
         TableNotes.Store store = notesStore();
         return store != null && config.deletesFormerRows() ? new KeyLogs(database, store, connector) : null;
@@ -254,7 +259,10 @@ public final class SinkOffsets {
         return new ArrayList<>(all.subList(0, columns.size() - key().size()));
     }
 
-    /** Reads one of the {@link #OPTIONAL} columns from a result that omits the connector's column; null if the table lacks it. */
+    /**
+     * Reads the column at {@code index} of {@link #OPTIONAL} from a result row; null if the table lacks that column. The query must have selected all columns
+     * except {@code CONNECTOR}.
+     */
     private @Nullable String optional(ResultSet row, int index) throws SQLException {
         return REQUIRED.size() + index < columns.size() ? row.getString(REQUIRED.size() + index) : null;
     }
@@ -333,7 +341,10 @@ public final class SinkOffsets {
                 : deleteByLists(handle, partition, offsets);
     }
 
-    /** Deletes by a batch of single statements. With {@code IN (...)}, PostgreSQL would compare each row of the connector with each key. */
+    /**
+     * Deletes the rows of waiting records with a batch of one DELETE for each row. A single DELETE with {@code IN (...)} would be slow in PostgreSQL, which
+     * would compare each of the connector's rows with each key in the list.
+     */
     private int deleteEach(Handle handle, TopicPartition partition, List<Long> offsets) {
         try (PreparedBatch batch = handle.prepareBatch(dialect.delete(table, key()))) {
             offsets.forEach(
@@ -355,11 +366,11 @@ public final class SinkOffsets {
     }
 
     /**
-     * Moves stored offsets in the transaction of the rows. That takes one round trip if the driver reports the update counts of a batch. It uses plain JDBC,
-     * since Jdbi would take as long as the rows of a small transaction.
+     * Updates stored offsets within the transaction that writes the rows. All updates take one round trip if the driver reports the update counts of a batch.
+     * This method uses plain JDBC, since Jdbi's overhead would equal the time for writing the rows of a small transaction.
      *
-     * @param from the last known offsets; null for none
-     * @throws MovedException when the table has another offset than the known one
+     * @param from returns the offset that the task last saw stored for a partition; null if there was none
+     * @throws MovedException when the table has another offset than the one that the task last saw
      */
     void move(
             Handle handle, Function<TopicPartition, @Nullable StoredOffset> from, Map<TopicPartition, StoredOffset> to)
@@ -407,7 +418,10 @@ public final class SinkOffsets {
         }
     }
 
-    /** Rolls back the idle transactions of lost workers, which still lock their stored offsets. Returns whether there was one. */
+    /**
+     * Rolls back the idle transactions that lost workers have left open, since those keep rows in the table of offsets locked. Returns whether there was such a
+     * transaction.
+     */
     public boolean endIdleTransactions() {
         String query = dialect.endIdleTransactions();
         if (query == null || config.idleTimeoutMs() == 0) {
@@ -423,7 +437,7 @@ public final class SinkOffsets {
                 .isEmpty();
     }
 
-    /** Returns whether an offset is stored for a topic. One of an earlier topic with the same name does not count. */
+    /** Returns whether an offset is stored for a topic. An offset that was stored for an earlier topic of the same name does not count. */
     public boolean hasOffset(String topic, @Nullable String topicId) {
         return read().entrySet().stream()
                 .anyMatch(stored -> stored.getKey().topic().equals(topic)
@@ -449,7 +463,7 @@ public final class SinkOffsets {
         });
     }
 
-    /** Sets offsets on request; null removes the partition's. */
+    /** Overwrites the stored offsets of these partitions, whatever their present values are. A null value deletes the partition's stored offset. */
     public void alter(Map<TopicPartition, @Nullable Long> offsets) {
         database.transaction(handle -> {
             Map<TopicPartition, Stored> stored = read(handle);

@@ -38,7 +38,7 @@ record StaleOffset(
         return cause == Cause.OTHER_TOPIC || cause == Cause.SHORTER_TOPIC;
     }
 
-    /** Returns the cause and the remedy for the user, when writing the topic again would duplicate rows. */
+    /** Returns the error message for a partition that can't be written again without duplicating rows. The message tells the user the cause and the remedy. */
     Text explain(String connector, String table) {
         String topic =
                 "topic " + partition().topic() + " partition " + partition().partition();

@@ -18,7 +18,10 @@ public final class ForeignChanges {
     private final DescribedTables described;
     private final Predicate<String> hasAllRows;
 
-    /** @param hasAllRows whether the table of a topic must have all its rows. Users may delete the old rows of other tables */
+    /**
+     * @param hasAllRows tells whether a topic's table is expected to keep all rows of the topic. From any other table, users may delete old rows without
+     *     causing a warning
+     */
     public ForeignChanges(SinkParts parts, DescribedTables described, Predicate<String> hasAllRows) {
         this.parts = parts;
         this.described = described;
@@ -54,7 +57,10 @@ public final class ForeignChanges {
                         Term.VERIFY));
     }
 
-    /** Warns of a dropped or emptied table, and returns whether it has. An empty table without a key is fine: it may be a queue that its reader empties. */
+    /**
+     * Warns if a table was dropped or emptied, and returns whether it has warned. An emptied table without a key causes no warning, since that table may be a
+     * queue whose reader deletes the rows that it has processed.
+     */
     private boolean reportLoss(TableName name, Set<String> topics, boolean isEmpty) {
         Catalog.Table table = parts.database().catalog().find(name);
         boolean isLoss = table == null || (isEmpty && new KeyIndexes(parts.database()).hasKey(table));

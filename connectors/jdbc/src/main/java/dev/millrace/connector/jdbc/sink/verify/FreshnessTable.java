@@ -21,14 +21,19 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the readers of the target how fresh its tables are, in a table beside that of the offsets. Task's thread only. */
+/**
+ * Maintains a table that tells readers of the target how fresh each table is: the column {@code AS_OF} has the time of the source's state that the table shows.
+ * The freshness table is in the same schema as the table of offsets. Task's thread only.
+ */
 final class FreshnessTable {
     private static final List<Column> COLUMNS = List.of(
             new Column("TABLE_NAME", Schema.STRING_SCHEMA, true),
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
             new Column("AS_OF", Schema.INT64_SCHEMA, false));
 
-    /** The pause between updates for each row, so that an idle sink updates at most 20 rows a second. */
+    /**
+     * After each update of the freshness table, the next update waits this long for every row written. So even an idle sink writes at most 20 rows a second.
+     */
     private static final long PAUSE_MS_PER_ROW = 50;
 
     private record Row(String table, String connector) {}
@@ -45,7 +50,10 @@ final class FreshnessTable {
         this.config = config;
     }
 
-    /** Writes each table's time if that is due. A table's row stays as it is while the time of one of its topics is unknown. */
+    /**
+     * Writes the "as of" time of each table, unless the pause after the last update is still running. A table's time is the oldest time of its topics. While
+     * the time of one of those topics is unknown, the table's row is left unchanged.
+     */
     void update(Map<TableName, Set<String>> tables, TargetFigures figures, long nowMs) {
         if (nowMs < dueMs) {
             return;
@@ -93,7 +101,7 @@ final class FreshnessTable {
                         .set());
         String delete = database.dialect()
                 .delete(own.name(), List.copyOf(own.columns().keySet()).subList(0, 2));
-        // Earlier releases have written rows for staging tables.
+        // Rows about staging tables are deleted too. Only earlier releases write such rows.
         Stream<Row> ofStaging = others.stream().filter(row -> row.table.contains(OwnTables.STAGING_PREFIX));
         Stream.of(ofStaging, ofDroppedTables(others, figures), ofFormerSinks(others, current, figures))
                 .flatMap(rows -> rows)
@@ -108,7 +116,10 @@ final class FreshnessTable {
                 .map(table -> new Row(table.getKey().toString(), config.connector()));
     }
 
-    /** Returns the rows of deleted sinks whose tables this sink has taken over. The rows of other clusters' sinks stay, since those may still run. */
+    /**
+     * Returns the rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted only if it is known to have read from this
+     * Kafka cluster. A sink of another cluster is unknown here too, but may still be running, so its rows are not returned.
+     */
     private Stream<Row> ofFormerSinks(Set<Row> rows, Set<String> current, TargetFigures figures) {
         List<Row> unknown = rows.stream()
                 .filter(row ->

@@ -13,7 +13,10 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the rows that an earlier topic has written and no present one has: their keys are in a sealed log of {@link KeyLogs}, and in no live log. */
+/**
+ * Deletes former rows: rows that an earlier topic has written to a table, and that no present topic has written again. The {@link KeyLogs} identify them. The
+ * key of a former row is in a sealed log, which is the closed log of an earlier topic, and in no live log, which is the log of a present topic.
+ */
 final class JdbcFormerRows implements FormerRows {
 
     private final JdbcTarget target;
@@ -24,7 +27,7 @@ final class JdbcFormerRows implements FormerRows {
     private long formerCount;
     private List<KeyLogs.End> checkedEnds = List.of();
 
-    /** @param sealed the logs of one topic id, table and key */
+    /** @param sealed sealed logs that all have the same topic id, table and key columns */
     JdbcFormerRows(JdbcTarget target, KeyLogs logs, List<KeyLogs.Log> sealed) {
         this.target = target;
         this.logs = logs;
@@ -94,7 +97,8 @@ final class JdbcFormerRows implements FormerRows {
         }
         long found = removeOnce();
         long left = found;
-        // With a foreign key within the table, each pass frees the parents of the rows that it deletes.
+        // A foreign key from the table to itself blocks the delete of a parent until its children are gone. So repeat
+        // the scan for as long as each pass leaves fewer former rows.
         for (long before = Long.MAX_VALUE; left > 0 && left < before; left = removeOnce()) {
             before = left;
         }
@@ -102,8 +106,9 @@ final class JdbcFormerRows implements FormerRows {
     }
 
     /**
-     * Returns whether the table shows each live key as the sink wrote it. If the database ignores case, an upsert of {@code A} leaves the
-     * key {@code a}, and that current row would look like a former one.
+     * Returns whether the table has every key of the live logs exactly as the sink wrote it. If not, deleting is unsafe. For example, in a database that
+     * ignores case, an upsert of the key {@code A} updates the former row {@code a} and keeps that spelling. The row is then current, but would still look like
+     * a former row.
      */
     private boolean hasLiveKeysAsWritten() {
         if (!target.query(this::live).stream()
@@ -132,7 +137,10 @@ final class JdbcFormerRows implements FormerRows {
         return found.get();
     }
 
-    /** Blocks the sink's tasks during a transaction of deletes, and fails it if a task has written one of the keys again. */
+    /**
+     * Runs at the start of each transaction of deletes. It blocks the sink's tasks until that transaction ends, and throws if a task has meanwhile written one
+     * of the keys that are to be deleted.
+     */
     private void requireUnwritten(Handle handle) {
         logs.lock(handle);
         List<KeyLogs.End> ends = live(handle).stream()
@@ -144,7 +152,7 @@ final class JdbcFormerRows implements FormerRows {
         checkedEnds = ends;
     }
 
-    /** Returns the table's logs of present topics, also those of other connectors. */
+    /** Returns the live logs of the table: all its logs that are not sealed, including those of other connectors. */
     private List<KeyLogs.Log> live(Handle handle) {
         return logs.all(handle).stream()
                 .filter(log -> log.origin().table().equals(origin.table()) && !log.isSealed())

@@ -37,10 +37,12 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes and writes single rows for a repair, in batches, and leaves the offsets alone. It finds the rows to remove by scanning their table, since not every
- * type can be compared with a parameter of text, and a table without a key has no index.
+ * Deletes and writes individual rows for a repair, in batches, without changing the stored offsets. It finds the rows to delete by scanning their table. A
+ * lookup with WHERE would not do: the rows' values are known only as text, which not every column type can be compared with, and a table without a key has no
+ * index.
  *
- * <p>Where the sink only inserts, a wrong row is updated by the table's primary key. Without one, it stays until the right rows are written.
+ * <p>If the sink is configured to only insert, a wrong row is corrected with an UPDATE by the table's primary key. If the table has no primary key, the correct
+ * rows are inserted first, and the wrong row is deleted afterwards.
  */
 final class JdbcRepair implements TargetRepair {
 
@@ -120,7 +122,11 @@ final class JdbcRepair implements TargetRepair {
         return removals.size() < before;
     }
 
-    /** Deletes wanted rows in one scan. Returns false if its limit has cut the scan short. Exact matches go first, since a table may have a key twice. */
+    /**
+     * Scans the table once, and deletes the {@code wanted} rows that it finds. Returns false if the scan has stopped at {@link #DELETES_PER_SCAN} rows, so that
+     * another scan is needed. A table may have several rows with the same key, so a row that matches in all values is preferred to one that matches only in its
+     * key.
+     */
     private boolean removeSome(Target target, Removals wanted) {
         var layout = new TargetRow.Layout("", target.names(), target.keys());
         List<SinkRow> found = new ArrayList<>();
@@ -190,13 +196,18 @@ final class JdbcRepair implements TargetRepair {
                 maker.forget();
                 make(record);
             } else {
-                removals.clear(); // Delete nothing more: any wrong row could be this record's.
+                // This record can't be written, and any of the pending deletes could hit the row that it was to
+                // replace. So cancel all pending deletes.
+                removals.clear();
                 refuse(e::reason);
             }
         }
     }
 
-    /** Returns the action for a row that the sink would insert. It prefers an update, which keeps other writers' columns and the row's children. */
+    /**
+     * Chooses how to write a row that the sink would normally insert. If the row replaces a wrong row with the same key, it is written as an update or upsert.
+     * Unlike a delete and an insert, that keeps the columns that other writers have filled, and the child rows that refer to the row.
+     */
     private SinkRow.Action actionOf(SinkRecord record, SinkRow inserted) throws RowException {
         if (isByKey(inserted.target().keys())) {
             return SinkRow.Action.UPSERT;

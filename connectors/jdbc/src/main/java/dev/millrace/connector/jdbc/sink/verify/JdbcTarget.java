@@ -39,7 +39,7 @@ import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
-/** The tables of a sink, for their verification. It connects at the first record. */
+/** Gives verification and repair access to the tables of a sink. It connects to the database only when a method first needs the connection. */
 public final class JdbcTarget implements SinkTarget {
 
     private interface Work<T> {
@@ -48,7 +48,10 @@ public final class JdbcTarget implements SinkTarget {
 
     private record Connected(Database database, ExpectedRows rows) {}
 
-    /** For this long, a table's scan starts over whenever the sink has committed just as it began. */
+    /**
+     * A scan starts over if the sink commits just as the scan begins, since the offsets that belong to the scanned rows are then unknown. After this time, the
+     * scan stops retrying, and reads the rows without knowing their offsets.
+     */
     private static final long RETRY_NS_MAX = 10_000_000_000L;
 
     private final JdbcSinkConfig config;
@@ -61,7 +64,10 @@ public final class JdbcTarget implements SinkTarget {
         this.address = config.dialect().shown(config.connection().url());
     }
 
-    /** Returns an address with only the database's name, since one server can have many host names. */
+    /**
+     * Returns the last part of the JDBC URL, which names the database. The host is left out, because sinks that may write to the same tables must get equal
+     * addresses, and one server can have many host names.
+     */
     @Override
     public String address() {
         return "jdbc:" + address.substring(Math.max(address.lastIndexOf('/'), address.lastIndexOf(':')) + 1);
@@ -109,7 +115,10 @@ public final class JdbcTarget implements SinkTarget {
         return read(table, rows, config.exactlyOnce() && call(open -> stored.findTable()) ? stored::written : Map::of);
     }
 
-    /** Reads a table, and returns the stored offsets that its rows correspond to. They are known only if they were the same before and after the query began. */
+    /**
+     * Reads a table, and returns the stored offsets that its rows correspond to. The offsets are read just before and just after the query starts. If the two
+     * readings keep differing, the offsets are unknown, and the result is empty.
+     */
     private Map<TopicPartition, Long> read(
             String table, Consumer<TargetRow> rows, Supplier<Map<TopicPartition, Long>> offsets) {
         Target target = call(Connected::rows).target(table);
@@ -162,7 +171,7 @@ public final class JdbcTarget implements SinkTarget {
         });
     }
 
-    /** Copies a table's rows to a new table. A rename would take the table's views and grants along. */
+    /** Copies a table's rows to a new table. The table is copied rather than renamed, because its views and grants would follow a renamed table. */
     private void copy(TableName from, TableName to) {
         String sql = "CREATE TABLE " + config.dialect().quote(to) + " AS SELECT * FROM "
                 + config.dialect().quote(from);

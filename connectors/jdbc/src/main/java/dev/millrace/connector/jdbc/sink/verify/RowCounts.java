@@ -13,7 +13,10 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 
-/** Counts the rows of tables in a small share of the task's time, and has each count checked for the changes of others. Task's thread only. */
+/**
+ * Counts the rows of the sink's tables, using only a small share of the task's time. Each count is passed to {@link ForeignChanges}, which warns if another
+ * program has changed the table. Task's thread only.
+ */
 final class RowCounts {
     /** For a table with more rows than this, the server's estimate replaces a count. */
     private static final long EXACT_MAX = 100_000;
@@ -23,13 +26,19 @@ final class RowCounts {
     private static final MathContext ESTIMATE_DIGITS = new MathContext(2);
     private static final long ROUND_MS_MAX = 100;
 
-    /** Counting takes at most 2 % of a busy task's time, and far less of an idle one's: thousands of idle tables must not keep a core busy. */
+    /**
+     * The pause after a round of counting, as a multiple of the round's duration. It keeps counting to about 2 % of a busy task's time. An idle task uses the
+     * larger factor below, so that thousands of idle tables don't keep a core busy.
+     */
     private static final int PAUSE_PER_WORK = 50;
 
     private static final int IDLE_PAUSE_PER_WORK = 400;
     private static final long PAUSE_MS_MAX = 20_000;
 
-    /** The most tables without new records to count in a round. Even their counts can change, by other writers or by a server's late estimate. */
+    /**
+     * The most tables without new records that one round counts. Such tables are counted at all because their counts can still change: another program may
+     * write to them, or the server may update its estimate late.
+     */
     private static final int UNCHANGED_PER_ROUND = 30;
 
     /**
@@ -39,7 +48,10 @@ final class RowCounts {
     record Count(long version, long rows, long atMs) {
         static final Count NONE = new Count(-1, -1, Long.MIN_VALUE);
 
-        /** Returns whether more rows have gone by a later count than its new records could have deleted. An estimate is halved, since it may be too high. */
+        /**
+         * Returns whether the table has lost more rows between this count and a later one than the sink can have deleted, at one row for each record written in
+         * between. If this count is an estimate, only half of it is relied on, since an estimate may be too high.
+         */
         boolean hasLostRowsBy(Count later) {
             long surely = rows > EXACT_MAX ? rows / 2 : rows;
             return later.rows >= 0 && later.version >= version && surely - later.rows > later.version - version;
@@ -92,7 +104,8 @@ final class RowCounts {
                 continue;
             }
             long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
-            // Another task may have deleted the rows during the count.
+            // If the table has shrunk, read the offsets again. Another task of this sink may have deleted rows during
+            // the count, and those deletes must not be blamed on another program.
             long versionAfter =
                     rows < before.rows ? versionsAt(offsets.written()).applyAsLong(topics) : version;
             changes.check(table, topics, before, new Count(versionAfter, rows, clockMs.getAsLong()));

@@ -63,7 +63,10 @@ public final class TableReports {
         }
     }
 
-    /** Returns the tables of these topics. It skips staging tables, and the names without a schema that tables had before they were created. */
+    /**
+     * Returns the tables of these topics, each with the topics that are written to it. Staging tables are left out. If any name has a schema, the names without
+     * a schema are left out too, since those were noted for tables that were not created yet.
+     */
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
         tables.values().removeIf(topics -> Collections.disjoint(ownTopics, topics));

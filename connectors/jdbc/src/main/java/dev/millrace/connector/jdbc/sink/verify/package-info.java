@@ -1,2 +1,5 @@
-/** Owns the checks of the target from outside its steps: validation, row counts, freshness, verification and repair. */
+/**
+ * Owns the work on the target database that happens outside the transactions in which the sink writes records: validation of the settings, row counts,
+ * freshness, verification and repair.
+ */
 package dev.millrace.connector.jdbc.sink.verify;

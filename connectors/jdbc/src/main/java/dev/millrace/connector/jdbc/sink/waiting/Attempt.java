@@ -17,14 +17,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One attempt to write the rows of a {@link WaitingRoom}, under its lock. Each row that keeps waiting gets the reason as its state. */
+/**
+ * One attempt to write the rows of a {@link WaitingRoom}. The caller holds the room's lock. For each row that can't be written, the attempt records the reason
+ * in the row's state.
+ */
 final class Attempt {
 
     private final WaitingRoom room;
     private final ForeignKeys foreignKeys;
     private final WaitingWriter writer;
 
-    /** The rows of which a change has failed in this attempt. Their later changes are skipped, so that they don't overtake it. */
+    /**
+     * The table rows for which a change has failed in this attempt. Later changes of these rows are skipped, so that the changes of one row keep their order.
+     */
     private final Set<WaitingRow.Identity> failed = new HashSet<>();
 
     Attempt(WaitingRoom room, ForeignKeys foreignKeys, WaitingWriter writer) {
@@ -72,7 +77,10 @@ final class Attempt {
         }
     }
 
-    /** Returns the rows to send: first with nulls in the foreign keys that break a cycle, and then the updates that fill those nulls in. */
+    /**
+     * Returns the rows to send, in order. To break a cycle of foreign keys, some rows are first sent with nulls in their foreign key columns. Updates at the
+     * end of the list then set the real values.
+     */
     private static List<SinkRow> rows(List<Write> writes) {
         List<SinkRow> rows = new ArrayList<>();
         Set<WaitingRow.Identity> unfinished = new HashSet<>();
@@ -97,7 +105,10 @@ final class Attempt {
         return rows;
     }
 
-    /** Drops a blocked change when a later change replaces the whole row. Its parent may have been inserted and deleted again, and so would never come. */
+    /**
+     * Drops a blocked change if a later waiting change deletes or completely overwrites the same row. The blocked change might otherwise wait in vain, since
+     * the source may have inserted and already deleted the parent row that it refers to.
+     */
     private void dropSuperseded() {
         Map<WaitingRow.Identity, List<WaitingRow>> changes = new HashMap<>();
         List<WaitingRow> superseded = new ArrayList<>();
@@ -125,7 +136,10 @@ final class Attempt {
                         && later.target().columns().containsAll(earlier.target().columns()));
     }
 
-    /** Deletes rows that block each other: their nullable keys are cleared first, and children go before parents. */
+    /**
+     * Runs the deletes that block each other together, in one transaction. It first sets the nullable foreign key columns of their rows to null, and then
+     * deletes children before their parents.
+     */
     private void deleteTogether() {
         List<WaitingRow> deletes = room.rows().stream()
                 .filter(row -> row.deletes() && row.state == WaitingRow.State.BLOCKED)

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the database which rows its foreign keys would refuse, many rows in one query. The answers only spare futile writes: the database's own checks still
- * decide about each row.
+ * Predicts which rows the foreign keys of the target would refuse, by querying the database for many rows at once. The prediction only avoids writes that are
+ * bound to fail. The database still checks each row when the row is written.
  */
 public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
@@ -63,7 +63,11 @@ public final class ForeignKeys {
         return ranks.computeIfAbsent(table, absent -> rankOf(table, key -> true));
     }
 
-    /** Returns the rank by only some foreign keys: the number of tables that they lead to, including the table itself. */
+    /**
+     * Returns a table's rank if only the foreign keys that {@code counts} accepts are considered. The rank is the number of tables that are reached by
+     * following those keys from child to parent, including the table itself. For example, if items refer to orders, and orders to customers, then items have
+     * rank 3.
+     */
     int rankOf(TableName table, Predicate<ForeignKey> counts) {
         List<TableName> found = new ArrayList<>(List.of(table));
         for (int i = 0; i < found.size(); i++) {

@@ -4,8 +4,9 @@ import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 
 /**
- * A condition of a foreign key for a row: the parent with these values must exist, or no child with them.
+ * A condition that a foreign key sets for changing a row. To insert or update a row, a parent row with these values must exist. To delete a row, no child row
+ * with these values may exist.
  *
- * @param toChildren whether the row is a parent that is to be deleted
+ * @param toChildren true for the condition of a delete
  */
 record Link(ForeignKey key, boolean toChildren, Key values) {}

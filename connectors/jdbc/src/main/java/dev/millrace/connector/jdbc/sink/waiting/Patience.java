@@ -4,14 +4,18 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.function.Predicate;
 
 /**
- * Decides when a row that a foreign key blocks becomes a bad record. It waits on while any records arrive, since those may yet bring its parent.
+ * Decides when a row that a foreign key blocks has waited long enough, so that its record is treated as a bad record. As a rule, the row keeps waiting for as
+ * long as the connector gets any records, since one of them may be the missing parent.
  *
  * @param waitMs the least time that a row waits
  * @param mayWrite whether the connector's records can go to a table
  */
 public record Patience(long waitMs, Predicate<TableName> mayWrite) {
 
-    /** If a row's partition still gets records after this many times {@code waitMs}, it is an endless stream, and the row stops waiting. */
+    /**
+     * Limits the wait under steady traffic. If a row has waited this many times {@code waitMs}, and its partition still gets records, the partition is taken to
+     * be an endless stream, and the row stops waiting.
+     */
     private static final int STREAM_WAITS = 15;
 
     /**

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The waiting rows of all tasks of a connector in this worker. Rows that refer to each other need one transaction, whichever
- * tasks have read them. Its lock guards all of them, also while they are written.
+ * Holds the rows that wait for a foreign key, for all tasks of a connector in this worker. The tasks share one room because rows that refer to each other must
+ * be written in one transaction, even if different tasks have read them. The room's lock guards all its rows, and is held while they are written.
  */
 final class WaitingRoom {
 
@@ -52,8 +52,8 @@ final class WaitingRoom {
     }
 
     /**
-     * Returns whether a partition has more than its share of the memory. Each keeps a share even when others have used up the limit, since its records may be the
-     * parents of their rows.
+     * Returns whether a partition's waiting rows take more than the partition's share of the memory. A partition keeps its share even when other partitions
+     * have used up the total limit, because its records may be the parent rows that the other partitions wait for.
      */
     boolean exceeds(WaitingPartition partition, long bytesMax) {
         return partition.bytes > partOf(bytesMax);

@@ -73,7 +73,10 @@ public final class WaitingRow {
         blocker = key;
     }
 
-    /** Returns the table whose records could let this row pass. */
+    /**
+     * Returns the table that this row waits for: the parent table, or the child table if the row is a delete. Returns the row's own table if the blocking key
+     * is unknown.
+     */
     TableName awaitedTable() {
         if (blocker == null) {
             return table();
@@ -92,7 +95,10 @@ public final class WaitingRow {
                         + " has a foreign key to a row that table " + blocker.parent() + " lacks";
     }
 
-    /** Returns the advice that ends the message about an overdue row; empty unless a cycle or a lack of memory keeps its parent away. */
+    /**
+     * Returns the advice to append to the error message about a row that has waited too long. There is advice only if the row is in a cycle of foreign keys, or
+     * if the waiting rows of its partition fill their memory. Otherwise the result is empty.
+     */
     public String remedy() {
         if (inCycle) {
             return ": the rows refer to each other in a cycle, so make one of their foreign keys deferrable or nullable";

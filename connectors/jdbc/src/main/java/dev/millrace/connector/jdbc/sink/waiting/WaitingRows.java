@@ -16,15 +16,18 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The rows of a task that wait for a foreign key. Later records of their partitions are written, except those that change the same rows. A task without waiting
- * rows takes no lock. Task's thread only.
+ * Holds a task's rows that wait because a foreign key blocks them. A waiting row does not hold up its partition: later records are still written, unless they
+ * change the same table row. A task without waiting rows takes no lock. Task's thread only.
  */
 public final class WaitingRows implements AutoCloseable {
 
-    /** The pause between attempts while no records arrive; other programs may write the parents. */
+    /** The pause between attempts while no records arrive. The attempts go on even then, since another program may write the missing parent rows. */
     private static final long QUIET_PAUSE_MS = 1_000;
 
-    /** The pause after an attempt is this many times the time that it spent on rows that keep waiting. */
+    /**
+     * After an attempt, the task pauses for this multiple of the time that the attempt has wasted. For example, if an attempt takes 100 ms and half of its rows
+     * keep waiting, 50 ms are wasted, and the pause is 200 ms.
+     */
     private static final int PAUSE_FACTOR = 4;
 
     /** Limits the time for setting rows aside in one call, since the worker must poll in between. */
@@ -42,10 +45,10 @@ public final class WaitingRows implements AutoCloseable {
     private boolean areStale;
 
     /**
-     * Joins the other tasks of a connector.
+     * Joins the {@link WaitingRoom} that the tasks of a connector share.
      *
-     * @param connector equal for all of them
-     * @param bytesMax the memory for the rows of all of them
+     * @param connector identifies the connector, and must be equal for all its tasks
+     * @param bytesMax the memory for the waiting rows of all its tasks together
      */
     public WaitingRows(
             Object connector, ForeignKeys foreignKeys, Patience patience, long bytesMax, LongSupplier clockMs) {
@@ -128,7 +131,10 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns the memory for further waiting rows of one partition. Without a limit, a whole batch for each of many tables would fill the heap. */
+    /**
+     * Returns the most bytes of waiting rows that one partition may add. Without this limit, each of many tables could add a whole batch of waiting rows, and
+     * together they would fill the heap.
+     */
     public long bytesPerPartitionMax() {
         synchronized (room) {
             return room.partOf(bytesMax);
@@ -153,7 +159,10 @@ public final class WaitingRows implements AutoCloseable {
         return full;
     }
 
-    /** Writes the rows that can be written by now, and sets those aside that have waited long enough, if an attempt is due. */
+    /**
+     * Makes an attempt at the waiting rows, if one is due. The attempt writes the rows that are no longer blocked, and sets aside those that have waited long
+     * enough.
+     */
     public void retry(WaitingWriter writer) {
         if (areStale) {
             remake(writer);
@@ -166,7 +175,8 @@ public final class WaitingRows implements AutoCloseable {
         synchronized (room) {
             long startMs = clockMs.getAsLong();
             attemptMs = startMs;
-            // A zombie task may have registered its own rows for these partitions.
+            // Register this task's rows again, since a zombie task may have replaced them with its own rows for the
+            // same partitions.
             room.partitions.putAll(own);
             int before = room.rows().size();
             new Attempt(room, foreignKeys, writer).run();
@@ -186,7 +196,10 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Sets refused and overdue rows aside. Rows that wait for a table with other overdue rows go last, since their parents may be stuck behind those. */
+    /**
+     * Gives each refused or overdue row of this task a last try, and sets its record aside if that fails. An overdue row is spared for now if the table that it
+     * waits for has overdue rows too. Its parent may be stuck behind those rows, and may get through once they are set aside.
+     */
     private void finish(List<WaitingRow> rows, WaitingWriter writer, long nowMs) {
         Set<WaitingRow> overdue =
                 rows.stream().filter(row -> isOverdue(row, nowMs)).collect(Collectors.toSet());

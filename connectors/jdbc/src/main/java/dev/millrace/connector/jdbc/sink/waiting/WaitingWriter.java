@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the transactions that write waiting rows. Deferrable keys are checked only at their end. */
+/** Runs the transactions that write waiting rows. Deferrable foreign keys are checked only at the end of each transaction. */
 public interface WaitingWriter {
 
     enum Outcome {
@@ -14,17 +14,18 @@ public interface WaitingWriter {
         REFUSED
     }
 
-    /** Writes rows in one transaction, which also ends the wait of some records. */
+    /** Writes {@code rows} in one transaction. The same transaction notes that the records in {@code done} no longer wait. */
     Outcome write(List<SinkRow> rows, List<WaitingRow> done);
 
     /**
-     * Writes a row of this task, or sets its record aside. Returns false if a foreign key blocks it and it may wait on.
+     * Tries to write one waiting row of this task, and sets its record aside if the database refuses the row. Returns false if the row keeps waiting instead,
+     * which happens when a foreign key blocks it and it is not overdue.
      *
-     * @param overdue whether it has waited long enough
+     * @param overdue whether the row has waited long enough
      */
     boolean finish(WaitingRow row, boolean overdue);
 
-    /** Returns the row of a waiting record for the tables as they are; null if the record was set aside. */
+    /** Converts a waiting record to a row again, using the present definitions of the tables. Returns null if the record was set aside instead. */
     @Nullable
     SinkRow remake(WaitingRow row);
 }

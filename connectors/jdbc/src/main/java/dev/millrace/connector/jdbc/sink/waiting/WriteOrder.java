@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts waiting rows topologically: parents before their children, and the changes of one row in their order. A cycle is
- * opened at a deferrable key, else at a nullable one, which is null until all rows are written.
+ * Sorts waiting rows topologically: parents come before their children, and the changes of one row keep their order. If rows refer to each other in a cycle,
+ * the cycle is broken at a deferrable foreign key. If it has none, it is broken at a nullable foreign key, whose columns are written as null first, and are
+ * filled in after all rows are written.
  */
 final class WriteOrder {
 
@@ -169,7 +170,10 @@ final class WriteOrder {
         }
     }
 
-    /** Returns a cycle that holds a row back. Each row that is neither settled nor ready needs another such row, so following the needs must find one. */
+    /**
+     * Returns a cycle that keeps {@code start} from being written. Call it only when no row is ready. Every unsettled row then needs another unsettled row, so
+     * following the {@code needs} edges must come back to a row that was already visited.
+     */
     private static List<Edge> cycleFrom(Node start) {
         List<Edge> path = new ArrayList<>();
         Map<Node, Integer> visited = new HashMap<>();
@@ -203,7 +207,10 @@ final class WriteOrder {
         leaveOut(cycle.get(0).child());
     }
 
-    /** Returns the columns of a foreign key that may be null. With one null, the key needs no parent. */
+    /**
+     * Returns the columns of a foreign key that may be set to null. One such column is enough to break a cycle, since the database does not look for a parent
+     * row when any column of the foreign key is null.
+     */
     static List<TableColumn> nullable(Target child, ForeignKey key) {
         return key.childColumns().stream()
                 .filter(name -> !child.identity().contains(name))
