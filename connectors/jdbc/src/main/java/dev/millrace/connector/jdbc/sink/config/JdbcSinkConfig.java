@@ -38,10 +38,13 @@ import org.apache.kafka.connect.sink.SinkTask;
 public final class JdbcSinkConfig {
     private static final int COLUMN_STORE_ROWS = 50_000;
 
-    /** A larger write buffer saves the database little, and each young garbage collection copies its rows. */
+    /**
+     * The usual limit for the rows in a write buffer. A larger buffer would save the database little work, and would slow garbage collection, since each
+     * collection of the young generation copies the buffered rows.
+     */
     public static final int BUFFER_ROWS_MAX = 6_000;
 
-    /** Rows in columnar form are few objects, so a buffer can hold more of them for one request. */
+    /** The limit for a write buffer whose rows are stored in columnar form. It is higher, since such rows need few Java objects and are cheap to collect. */
     private static final int BUFFER_COLUMNAR_ROWS_MAX = 16_000;
 
     private final AbstractConfig settings;
@@ -142,7 +145,10 @@ public final class JdbcSinkConfig {
                 connection.zone());
     }
 
-    /** Returns whether to keep the freshness table. By default not in a database file, where an idle sink's writes would meet the locks of readers. */
+    /**
+     * Returns whether the sink maintains the table {@code millrace_freshness}, which tells readers how current the data is. By default it does, except in a
+     * database that is a local file, such as SQLite. There the sink's writes to that table would conflict with readers' locks even while the sink is idle.
+     */
     public boolean writesFreshness() {
         return Objects.requireNonNullElseGet(
                 settings.getBoolean(SinkSettings.FRESHNESS),
@@ -156,7 +162,8 @@ public final class JdbcSinkConfig {
     public DescribedTables.Rules descriptionRules() {
         TableNames names = rules.tables();
         boolean namesSchema = dialect().namesSchema(settings.getString(ConnectionConfig.URL));
-        // SQLite's own types are kept only with mixed.types, which writes values as SQLite has stored them.
+        // For keepsSql: a SQLite target copies the types of a SQLite source only if mixed.types is on, since only that
+        // setting writes the values as the source has stored them.
         return new DescribedTables.Rules(
                 usesDescriptions(),
                 usesDescriptions() && tableRules().evolves(),
@@ -190,7 +197,10 @@ public final class JdbcSinkConfig {
         return new Patience(settings.getLong(SinkSettings.FOREIGN_KEY_WAIT_MS), mayWrite());
     }
 
-    /** Returns a test for whether the sink may write a table. It passes all tables unless the topics are listed and no transform can rename them. */
+    /**
+     * Returns a test for whether the sink may write a table. If the settings list the topics and have no transforms, only the tables of those topics pass.
+     * Otherwise the sink's tables can't be known in advance, so every table passes.
+     */
     private Predicate<TableName> mayWrite() {
         Map<String, Object> all = settings.originals();
         String topics = Objects.toString(all.get("topics"), "");

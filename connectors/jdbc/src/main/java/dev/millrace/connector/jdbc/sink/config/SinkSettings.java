@@ -9,7 +9,7 @@ import dev.millrace.rows.connect.verify.VerifiableSink;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** The definitions of the settings. Names are those of the widely used JDBC sinks where these have the setting. */
+/** Defines the sink's settings. A setting that the widely used JDBC sink connectors also have has the same name here. */
 public final class SinkSettings {
 
     static final String NAME = "name";

@@ -37,8 +37,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleConsumer;
 
 /**
- * Writes a task's history tables, which keep each version of a row. A topic's first step has all its rows. If its table has versions already, that step renews
- * the table: it ends each current version whose row does not come again. Task's thread only, except for {@link #apply}.
+ * Writes a task's history tables, which keep each version of a row.
+ *
+ * <p>The first step (transaction) of a topic contains all rows that the source has. If the topic's table already has versions at that point, for example from
+ * an earlier topic, that step also <i>renews</i> the table: it ends each current version whose row is not among the step's rows, since the source no longer has
+ * that row. Task's thread only, except for {@link #apply}.
  */
 public final class Histories {
     private final Database database;
@@ -73,7 +76,11 @@ public final class Histories {
         return delivered.stream().map(records::of).toList();
     }
 
-    /** Asks the worker to deliver a new topic in one step when it is complete, if its table exists already. That step renews the table, even without records. */
+    /**
+     * Finds the topics for which the sink has no stored offset although their tables exist already. It asks the worker to deliver the first records of each
+     * such topic in a single step, once the topic has all its source's rows. That step renews the table (see the class comment), even if the topic has no
+     * records.
+     */
     public void prepare(Set<String> topics, TableSinkContext worker) {
         worker.replace(topics.stream()
                 .filter(topic -> !partitions.hasOffsetOf(topic)
@@ -81,7 +88,12 @@ public final class Histories {
                 .collect(Collectors.toSet()));
     }
 
-    /** Renews this connector's tables of the completed topics. Another connector's table may be in another schema, so only a record can renew that one. */
+    /**
+     * Begins an attempt at a step. For each topic in {@code completed}, it starts to renew the tables that this connector has written (see the class comment).
+     *
+     * <p>A table that only another connector has written is left out, since this connector may write to a table in another schema. Such a table is renewed only
+     * when a record is actually routed to it, in {@link #onRecord}.
+     */
     public void onAttempt(Set<String> completed) {
         completed.forEach(topic -> tables.described().tablesOf(topic, false).forEach(this::renew));
     }
@@ -102,7 +114,10 @@ public final class Histories {
         }
     }
 
-    /** Notes a record before its row is sent. The first record of a new topic starts the renewal of its table. */
+    /**
+     * Registers a record before its row is sent to the database. If the sink has no stored offset for the record's topic, the topic's first record starts to
+     * renew the table: the step will end the current versions whose rows it does not contain.
+     */
     public void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
         String topic = record.originalTopic();
 
@@ -146,7 +161,7 @@ public final class Histories {
         return sent;
     }
 
-    /** Returns whether the present step renews a table, besides writing its records. */
+    /** Returns whether the present step renews a table, that is, ends the current versions whose rows the step does not contain. */
     public boolean renews() {
         return !renewed.isEmpty();
     }
@@ -178,7 +193,10 @@ public final class Histories {
         begunRenewals = 0;
     }
 
-    /** Indexes new history tables by key hash and end for the sink's lookups, and by the source's key for readers. Call it outside a step. */
+    /**
+     * Adds two indexes to each history table that this task has written. The index on the key's hash and the version's end serves the sink's own lookups. The
+     * index on the source's key columns serves the table's readers. Call it outside a step.
+     */
     public void addIndexes() {
         SearchIndexes indexes = tables.described().searchIndexes();
         keys.forEach((table, key) -> {

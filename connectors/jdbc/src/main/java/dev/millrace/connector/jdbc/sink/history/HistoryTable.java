@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The statements for the versions in one table. They run in the transaction of the rows. */
 final class HistoryTable {
-    /** Widens the search for versions by a second, since SQLite compares times as text, in which fractions of a second vary in length. */
+    /**
+     * The search for stored versions starts this much earlier than needed. SQLite compares times as text, and fractions of a second vary in length there, so
+     * two times within the same second may compare in the wrong order.
+     */
     private static final long MARGIN_MICROS = 1_000_000;
 
     private final Catalog.Table table;
@@ -76,7 +79,10 @@ final class HistoryTable {
         return Stream.concat(deletes, writes).toList();
     }
 
-    /** Loads the versions that are open or end after {@code earliest}. Both halves of the query use the index on key and end, so older versions cost nothing. */
+    /**
+     * Loads the stored versions of the keys in {@code timelines} that are still current or end at about {@code earliest} or later. The query is a UNION ALL of
+     * these two cases. Each half can use the index on key and end time, so versions that ended earlier are never read.
+     */
     private void load(Map<String, Timeline<SinkRow>> timelines, long earliest) throws SQLException {
         String select = "SELECT %s, %s, %s, %s FROM %s WHERE %1$s IN (%s) AND %3$s"
                 .formatted(
@@ -99,7 +105,8 @@ final class HistoryTable {
                 while (found.next()) {
                     String key = found.getString(1);
                     long from = columns.read(found, 2);
-                    // An upsert is used since, unlike an update, it has a bulk statement.
+                    // This row is written only if the version's end changes. It is an upsert although the version
+                    // exists, since many upserts can be sent as one bulk statement, and updates can't.
                     var row = new SinkRow(
                             SinkRow.Action.UPSERT,
                             withEnd,
@@ -121,14 +128,20 @@ final class HistoryTable {
         return new SinkRow(row.action(), row.target(), values, null);
     }
 
-    /** Makes all current versions {@link Version#UNCONFIRMED}. */
+    /**
+     * Begins a renewal, which finds the rows that the source no longer has. It sets the end of all current versions to {@link Version#UNCONFIRMED}. A version
+     * whose row is not sent again keeps that mark until {@link #endRenewal} ends the version.
+     */
     void beginRenewal() throws SQLException {
         statements.meetsRow(
                 "UPDATE %s SET %s = ? WHERE %2$s IS NULL".formatted(dialect.quote(table.name()), quote(columns.to)),
                 timesOf(Version.UNCONFIRMED));
     }
 
-    /** Ends the unconfirmed versions at this time. One that began later, by a source's clock that is ahead, ends at its own start. */
+    /**
+     * Ends the versions that are still {@link Version#UNCONFIRMED} at the time {@code micros}. A version may have begun after that time, if the source's clock
+     * is ahead. Such a version ends at its own start, so that its end is never before its start.
+     */
     void endRenewal(long micros) throws SQLException {
         statements.meetsRow(
                 "UPDATE %s SET %s = CASE WHEN %s < ? THEN ? ELSE %3$s END WHERE %2$s = ?"

@@ -18,8 +18,11 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a mirror's source when it renames its key or gives a column another kind of type, in the columns that the sink has made. The mirror then sends all rows
- * again, so a new column gets the values of old rows too. No value is dropped, and a task may die after any statement without harm.
+ * Alters the columns that the sink has made when a mirror's source table changes in one of two ways: its key column is renamed, or a column gets another kind
+ * of type, such as text in place of a number.
+ *
+ * <p>After such a change the mirror sends all rows again, so a column that the sink adds is filled for the old rows too. This class never drops a value, and a
+ * task may die after any of its statements without harm.
  */
 public final class ChangedColumns {
 
@@ -39,9 +42,10 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the work that gives a column its source's new kind of type; null if it needs none. Earlier rows don't fit afterwards.
+     * Returns the work that changes a column's type after the source's column has got another kind of type; null if no change is needed. Rows that were
+     * prepared for the old type can't be written after this work.
      *
-     * @param own the source's definition if the sink uses its SQL as it is; else null
+     * @param own the source's definition of the column, if the sink uses the source's SQL types unchanged; else null
      */
     public @Nullable Retyping retyping(
             Catalog.Table table,
@@ -73,10 +77,11 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the work that renames a primary key of one column; null if it needs none.
+     * Returns the work that renames a table's primary key column after the source has renamed its key; null if no renaming is needed. Only a primary key of one
+     * column is renamed.
      *
-     * @param name the column that a row names as its key
-     * @param fields those of that row
+     * @param name the name of the key column, according to an incoming row
+     * @param fields the names of all fields of that row
      */
     public @Nullable Runnable renamingOfKey(Catalog.Table table, String name, Collection<String> fields) {
         TableColumn key = table.primaryKey().size() == 1
@@ -89,7 +94,11 @@ public final class ChangedColumns {
         return made == null ? null : () -> rename(table.name(), made, name);
     }
 
-    /** Returns the source's type that a column follows. A composite type includes the types of its attributes, but not their names, which change no value. */
+    /**
+     * Returns the text of a source column's type that is stored in {@link MadeColumn#followed}, so that a later change of the type can be detected. If the sink
+     * uses the source's SQL ({@code isOwn}), the text of a composite type also lists the types of its attributes. The attributes' names are left out, since
+     * renaming an attribute changes no value.
+     */
     static String followed(ColumnDefinition definition, boolean isOwn) {
         return definition.userTypes().stream()
                 .filter(type -> isOwn && type.isComposite())

@@ -35,14 +35,14 @@ import org.slf4j.LoggerFactory;
 public final class ColumnGrowth {
 
     /**
-     * A value for which a column may have to grow.
+     * A value that may not fit its column, with the facts that decide whether the column is widened.
      *
-     * @param field the column as the row would make it
-     * @param value as a Java object; null if the row has none
-     * @param isRefused whether the sink's own conversion refuses it
-     * @param isChanged whether the conversion would change it, as by rounding, if the column can't grow
-     * @param isBehind see {@link #isBehind}
-     * @param definition the source's column, if the source is the same kind of database
+     * @param field the column that the sink would create for the value's field in a new table
+     * @param value the value as a Java object; null if the row has none
+     * @param isRefused whether the sink fails to convert the value to the column's present type
+     * @param isChanged whether converting the value to the column's present type would change the value, for example by rounding
+     * @param isBehind the result of {@link ColumnGrowth#isBehind} for the column
+     * @param definition the source's definition of the column, if the source is the same kind of database; else null
      */
     public record Need(
             TableColumn column,
@@ -65,7 +65,10 @@ public final class ColumnGrowth {
     /** The tables and columns that could not grow. */
     private final Set<List<Object>> fixed = new HashSet<>();
 
-    /** The source's types that a column has outgrown or can't take, each with its table and column. They cause no further warning. */
+    /**
+     * The source types that {@link #isBehind} must not warn about, as lists of table, column and type. A type is added when the column is widened from that
+     * type to another, or when the warning about the type has been given once.
+     */
     private final Set<List<Object>> passedTypes = new HashSet<>();
 
     /** The database's reason for each column that it has refused to widen, by table and column. */
@@ -87,7 +90,7 @@ public final class ColumnGrowth {
         return isOn;
     }
 
-    /** Returns the note of a connector that has made a table; null without one. */
+    /** Returns the note (the stored facts about a table) of a connector that has made the table or some of its columns; null if there is no such note. */
     @Nullable
     TableNote maker(TableName table) {
         return makers(table).stream().findFirst().orElse(null);
@@ -116,7 +119,10 @@ public final class ColumnGrowth {
         return notes.all().filter(note -> note.name().equals(table)).count() > 1;
     }
 
-    /** Returns the end of the message about a value that does not fit: the database's reason if it has refused to widen the column, else "". */
+    /**
+     * Returns a suffix for the error message about a value that does not fit a column. If the database has refused to widen the column, the suffix gives the
+     * database's reason. Otherwise the suffix is empty.
+     */
     public String obstacle(TableName table, TableColumn column) {
         String refusal = refusals.get(List.of(table, column.name()));
         return refusal == null ? "" : ", and can't be widened (" + refusal + ")";
@@ -127,8 +133,11 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Returns whether a column must grow before it takes further values: its source's column has got a wider type, or its field has become text. The old type
-     * might accept new values and misread them, as a date column does the text 01/02/2020.
+     * Returns whether a column must be widened before any further value is written to it. That is the case when the source's column has got a wider type, or
+     * when the records' field has become text.
+     *
+     * <p>The sink can't wait until a value is refused, since the old type might accept a new value and misread it. For example, a date column might take the
+     * text 01/02/2020 for a date.
      */
     public boolean isBehind(
             TableName table, TableColumn column, @Nullable Schema field, @Nullable ColumnDefinition ofSource) {
@@ -150,8 +159,9 @@ public final class ColumnGrowth {
         ColumnType wanted = engine.fragments().isType(ofSource.type())
                 ? engine.dialect().types().existing(ofSource.type())
                 : null;
-        // Two types may hold each other, as text and varchar do. A batch with rows of both would change the column back
-        // and forth.
+        // Two types may each hold all values of the other, as text and varchar do. So the column does not return to
+        // such a type once it has left it. Otherwise a batch with rows from before and after the source's change would
+        // alter the column back and forth.
         boolean isWider = wanted != null
                 && types.holds(wanted, column.type())
                 && !(passedTypes.contains(sourceType) && types.holds(column.type(), wanted));
@@ -171,7 +181,7 @@ public final class ColumnGrowth {
                 .anyMatch(made -> made.name().equalsIgnoreCase(History.KEY_HASH));
     }
 
-    /** Notes a column that the sink has added or widened. */
+    /** Records in the table's note that the sink has added or widened a column. */
     void onMade(TableNote note, MadeColumn column, List<String> userTypes) {
         String id = notes.idOf(note.name());
         Made before =
@@ -189,7 +199,10 @@ public final class ColumnGrowth {
         notes.own(table).forEach(note -> onMade(note, column, List.of()));
     }
 
-    /** Updates the notes of a table's {@link MadeColumn#ANNOUNCED} columns to their real types, after a statement has failed or a task has died. */
+    /**
+     * Replaces the placeholder {@link MadeColumn#ANNOUNCED} in a table's notes with the type that each such column really has. A column that does not exist is
+     * removed from the notes. A placeholder stays behind when a statement that adds or widens a column fails, or when the task dies meanwhile.
+     */
     void settle(TableName name) {
         for (TableNote note : notes.own(name)) {
             Made made = note.made();
@@ -215,7 +228,10 @@ public final class ColumnGrowth {
         }
     }
 
-    /** Widens a column if that helps. Returns whether the row is to be made again. */
+    /**
+     * Widens a column if that helps it to hold a value. Returns whether the caller must convert the record to a row again: either the column has changed, or it
+     * has just turned out that the column can't grow.
+     */
     public boolean grow(TableName table, Need need, List<Column> keys) {
         TableColumn column = need.column();
         MadeColumn made = mayGrow(table, column) ? made(table, column) : null;
@@ -234,7 +250,8 @@ public final class ColumnGrowth {
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
 
-        // A JSON column grows only to avoid rounding, and not if it has its source's own type.
+        // A JSON column is widened only if the value would otherwise be rounded. It is not widened for a value at all
+        // if its type was copied from the source.
         boolean needsMore = value != null
                 && (column.type().kind() == ColumnType.Kind.JSON
                         ? need.isChanged() && made.sourceType().isEmpty()
@@ -246,7 +263,8 @@ public final class ColumnGrowth {
             wider = types.of(column.type(), need.field(), keys, value);
         }
         if (wider != null && widen(table, column, wider, ofSource)) {
-            // Remember the former type, since a step that starts over brings its rows again.
+            // Remember the source's former type. If the step starts over, rows of that type are delivered again, and
+            // they must neither cause a warning nor change the column back.
             passedTypes.add(List.of(table, column.name(), made.sourceType()));
             return true;
         }
@@ -275,12 +293,13 @@ public final class ColumnGrowth {
                 .collect(Collectors.toSet());
     }
 
-    /** Gives a column a type that holds all its values. If the database refuses, it warns and returns false. */
+    /** Changes a column to {@code type}, which must hold all the column's values. If the database refuses, this method warns and returns false. */
     boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         Optional.ofNullable(made(table, column)).ifPresent(made -> onMade(table, made.with(MadeColumn.ANNOUNCED)));
         JdbiException refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
-        // The columns of a foreign key must have one type, and their tables grow one after the other.
+        // The database may have refused because both ends of a foreign key must have the same type, while the sink
+        // widens one table at a time. So drop the sink's foreign keys on this column for now, and try again.
         if (refusal != null && new Suspension(statements, notes).suspendOnColumn(table, column.name())) {
             refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
         }
@@ -293,7 +312,8 @@ public final class ColumnGrowth {
         }
         Catalog.Table changed = statements.find(table);
         TableColumn wider = changed == null ? null : changed.columns().get(column.name());
-        // A task that wakes from a long pause may find that its successor has changed the column.
+        // A refusal counts only if the column's type is unchanged. This task may have paused for so long that another
+        // task has taken over and has already widened the column.
         if (refusal != null
                 && (wider == null || wider.type().name().equals(column.type().name()))) {
             String reason = statements.database().explain(refusal);

@@ -13,16 +13,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The SQL of a new column, and the parts of its source's definition that this SQL omits.
+ * One way to declare a new column in SQL.
  *
+ * @param start the column's name and type
  * @param value the DEFAULT clause, and attributes such as ON UPDATE
+ * @param required the clause that says whether the column allows null
+ * @param omitted the parts of the source's column definition that this declaration leaves out
  */
 record ColumnSql(String start, String value, String required, List<Omitted> omitted) {
 
     /**
-     * Returns the forms that a defined column may have, from the most faithful to the plain one.
+     * Returns the possible declarations of a column that has a definition from its source. The first is closest to that definition. Later ones leave out parts
+     * such as the collation or the default, in case the database refuses those parts.
      *
-     * @param own whether the source is the same kind of database
+     * @param own whether the source is the same kind of database, so that its SQL can be used here
      * @param plainType the type that the column would get without a definition
      */
     static List<ColumnSql> forms(

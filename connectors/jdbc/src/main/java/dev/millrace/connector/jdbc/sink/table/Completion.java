@@ -23,8 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives tables their indexes and constraints after the load, and moves their sequences past the rows. The load is over at the end of a finite input, or after a
- * long pause. While records still trickle in, only the indexes that can't refuse a row are made. Task's thread only.
+ * Completes tables after their rows are loaded: it adds their indexes and constraints, and advances their sequences past the numbers that the rows use.
+ *
+ * <p>The load counts as over at the end of a finite input, or when no record has arrived for a long time. If records keep arriving at a low rate, only
+ * non-unique indexes are added, since these can't refuse a row. Task's thread only.
  */
 public final class Completion {
 
@@ -79,9 +81,9 @@ public final class Completion {
     }
 
     /**
-     * Does the work that is due, between two transactions.
+     * Completes the tables if few or no records have arrived in the last period of {@link #ROUND_MS}. Call it regularly, between two transactions.
      *
-     * @param topics those that this task completes
+     * @param topics the topics whose tables get their indexes and constraints from this task
      */
     public void onCheck(long nowMs, Set<String> topics) {
         if (roundStartMs == null) {
@@ -104,7 +106,10 @@ public final class Completion {
         withDeletes.add(table);
     }
 
-    /** Moves the sequences, since the application may use the tables next. Also notes the tables whose last rows the sink has deleted. */
+    /**
+     * Advances the sequences when the task stops, since an application may insert into the tables next. If the sink's own deletes have left a table empty, this
+     * method also records that in the table's note, so that the next start does not conclude that a user has emptied the table.
+     */
     public void onStop() {
         notes.own().forEach(note -> sequences.catchUp(note, !isComplete));
         for (TableName table : isComplete ? Set.<TableName>of() : withDeletes) {
@@ -164,7 +169,7 @@ public final class Completion {
                 || note.filled() != statements.hasRows(note.name());
     }
 
-    /** Returns the constraints that a table is still to get; none if the user has recreated the table. */
+    /** Returns the constraints that the sink has yet to add to a table; none if the user has dropped the table and created it again. */
     private List<Constraint> constraints(TableNote note) {
         TableNote.Made made = note.made();
         TableNote.Pending pending = note.pending();
@@ -204,7 +209,8 @@ public final class Completion {
         List<Constraint> existing = statements.read(work.table().name()).constraints();
         for (Constraint each : all) {
             List<String> names = sql.names(each, work.table().name().table());
-            // In MySQL, a foreign key and its index may have one name.
+            // Skip a constraint that exists already. An equal name is not proof enough, since in MySQL a foreign key
+            // and its index may share a name. So either both or neither must be a foreign key.
             existing.stream()
                     .filter(other ->
                             names.contains(other.name()) && (other.parent() == null) == (each.parent() == null))

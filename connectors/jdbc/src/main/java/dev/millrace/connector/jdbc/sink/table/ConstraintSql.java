@@ -32,7 +32,12 @@ record ConstraintSql(Engine engine, boolean own) {
 
     private static final int NAME_CHARACTERS_KEPT = 13;
 
-    /** Returns the names that a constraint may have, the better one first. MySQL names an index like its column, which elsewhere could be a table's name. */
+    /**
+     * Returns the names to try for a constraint, in order: its name in the source, if that is usable, and then a name that starts with the table's name.
+     *
+     * <p>If the source's SQL is not used, the source's name is usable only if it has an underscore and is not the name of one of the constraint's columns. The
+     * reason is that MySQL names an index after its column, such as {@code customer}, and in other databases that name could collide with a table.
+     */
     List<String> names(Constraint constraint, String table) {
         String name = constraint.name();
         String suffix = switch (constraint.kind()) {
@@ -98,7 +103,7 @@ record ConstraintSql(Engine engine, boolean own) {
         return "CREATE " + words + " " + dialect.quote(name) + " ON " + dialect.quote(table.name()) + " " + sql;
     }
 
-    /** Returns the constraint's own SQL; null if it has none that may run here. */
+    /** Returns the source's SQL for a constraint if that SQL can run here unchanged; else null. */
     @Nullable
     String ownSql(Constraint constraint) {
         String start = switch (constraint.kind()) {

@@ -27,18 +27,21 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates tables from their sources' definitions, and notes which connector has made each for which topic. Task's thread only. */
+/**
+ * Creates tables from the definitions of their source tables. It stores a {@link TableNote} for each table, which says which connector has made the table and
+ * for which topic. Task's thread only.
+ */
 public final class DescribedTables {
 
     /**
-     * The settings.
+     * The settings that control how tables are created and changed.
      *
-     * @param isOn whether the sink works from descriptions. If not, it keeps no notes, so no table counts as its own
+     * @param isOn whether the sink uses the sources' descriptions of their tables. If not, the sink stores no notes, so no table counts as made by the sink
      * @param grows whether the columns that the sink has made may change
-     * @param keepsSchemas whether a table that is named like its source goes to that source's schema
-     * @param keepsSql whether a source of the same kind of database gives its types and defaults as SQL
-     * @param keepsConstraints whether the source's constraints are copied, which needs one row for each row of the source
-     * @param separatesKeys whether a table's key may be changed, which needs stored notes and a single task
+     * @param keepsSchemas whether a table that is named after its source table is placed in a schema with the name of the source's schema
+     * @param keepsSql whether the SQL of types and defaults is copied unchanged when the source is the same kind of database
+     * @param keepsConstraints whether the source's constraints are copied. They hold only if the table has one row for each row of the source
+     * @param separatesKeys whether the sink may change a table's key. This requires that the notes are stored in the database, and that there is only one task
      * @param setting returns the table that the settings name for a topic
      * @param reads whether the sink reads a topic
      */
@@ -120,7 +123,13 @@ public final class DescribedTables {
         return new KeySeparation(statements, growth);
     }
 
-    /** Drops the sink's foreign keys to a table that gets deletes, as when a copy becomes a mirror. They could cascade to rows whose move is yet to come. */
+    /**
+     * Prepares a table for deletes: it drops for good the foreign keys that the sink has added and that refer to this table. Such keys exist, for example, if
+     * the table was first filled by a one-time copy and is then written by a mirror.
+     *
+     * <p>A parent row's delete may arrive before the update that gives its child rows another parent. A foreign key could then cascade the delete to those
+     * rows.
+     */
     public void beforeDeletes(TableName table) {
         completion.onDeletes(table);
         List<String> keys =
@@ -143,7 +152,10 @@ public final class DescribedTables {
                 && note.origin().topic().equals(topic);
     }
 
-    /** Returns the tables that have been written for a topic, under the name that this sink gives it. */
+    /**
+     * Returns the existing tables that have been written for a topic. A table counts only if the settings at that time named the same table for the topic as
+     * this sink's settings do.
+     */
     public List<Catalog.Table> tablesOf(String topic, boolean byAnyConnector) {
         return (byAnyConnector ? notes.all() : notes.own().stream())
                 .filter(note -> note.origin().topic().equals(topic)
@@ -154,12 +166,15 @@ public final class DescribedTables {
                 .toList();
     }
 
-    /** Returns whether this connector has made a table for a topic that begins again, and the table has no rows. */
+    /** Returns whether a table is empty, and this connector has made it for a topic that it now writes from the beginning again. */
     public boolean isCleared(TableName table, String topic) {
         return !topicsBegun.contains(topic) && isMadeFor(table, topic) && !statements.hasRows(table);
     }
 
-    /** Renames a table that the sink has created for a topic, so that the next row creates another. Returns whether it is such a table. */
+    /**
+     * Renames a table to {@code NAME_old}, so that the next row creates a new table under the original name. Returns false, and does nothing, unless this
+     * connector has created the table for the topic.
+     */
     public boolean setAside(TableName table, String topic, String cause) {
         growth.forget();
         TableNote note = growth.maker(table);
@@ -178,7 +193,10 @@ public final class DescribedTables {
         return true;
     }
 
-    /** Returns a free name for the rows of a table that this connector has made for a topic; nothing if another has written it too. */
+    /**
+     * Returns an unused table name under which a copy of a table's rows can be kept. Returns nothing unless this connector has made the table for the topic and
+     * no other sink has written to the table.
+     */
     public Optional<TableName> archiveOf(TableName table, String topic) {
         return isMadeFor(table, topic) && !growth.isShared(table)
                 ? Optional.of(statements.oldName(table))
@@ -215,7 +233,12 @@ public final class DescribedTables {
         growth.forget();
     }
 
-    /** Writes or updates the note of an existing table before its first row. Fails if the table has the rows of another source, which only a mirror deletes. */
+    /**
+     * Writes or updates the note of an existing table, before this task writes its first row to the table.
+     *
+     * <p>Fails if the table has rows from a source table of the same name in another schema, since the rows of both sources would be mixed. A mirror is exempt,
+     * because it deletes the former rows.
+     */
     public void onFound(Provenance from, SinkRecord record, Catalog.Table table, boolean isMirrored) {
         if (!rules.isOn()) {
             return;
@@ -241,7 +264,8 @@ public final class DescribedTables {
             checkFormerRows(table, note.origin().topic(), from.topic(), Mirror.isKeyless(record));
         }
         if (note == null || !isKnown || hasOtherSource || isRenamed) {
-            // A copy with other arguments is another connector. It takes over the first one's pending work.
+            // Another connector may have made this table: a copy that is run again with other arguments is a new
+            // connector. This connector then takes over the work that the other one has left pending.
             TableNote other = growth.maker(table.name());
             if (other != null
                     && other.origin().topic().equals(record.originalTopic())
@@ -267,7 +291,10 @@ public final class DescribedTables {
         completion.onWritten(note, from.sequences());
     }
 
-    /** Returns whether a new topic comes in place of a table's former one, as after a source or a table has got another name. */
+    /**
+     * Returns whether {@code topic} replaces the topic in a table's note: the sink no longer reads the noted topic, and had not written {@code topic} before
+     * this task began. This happens when a source or one of its tables is renamed.
+     */
     private boolean succeeds(String topic, TableNote note) {
         String former = note.origin().topic();
         return !former.equals(topic)
@@ -275,7 +302,10 @@ public final class DescribedTables {
                 && !rules.reads().test(former);
     }
 
-    /** Warns that a table keeps a former topic's rows, since the new mirror does not know them. Fails if they would be duplicated for lack of a key. */
+    /**
+     * Warns that a table still has the rows that it got from a former topic. The new topic does not know those rows, so they may stay although they are
+     * outdated. Fails instead if neither the mirror nor the table has a key, since the new topic would then insert the same rows a second time.
+     */
     private void checkFormerRows(Catalog.Table table, String former, String topic, boolean isKeylessMirror) {
         if (isKeylessMirror && table.primaryKey().isEmpty()) {
             throw Code.TABLE_MISMATCH.error(
@@ -300,7 +330,10 @@ public final class DescribedTables {
                 : named.stream().anyMatch(TableNote::prepared);
     }
 
-    /** Notes that a table was dropped while the sink wrote it. Its stored note may not yet say that it had rows. */
+    /**
+     * Remembers that a table was dropped while the sink was writing it, so that {@link #create} warns of the lost rows. The stored note is not enough for that
+     * warning, since it may not yet say that the table had rows.
+     */
     public void onDropped(TableName table) {
         dropped.add(table);
     }
@@ -361,7 +394,11 @@ public final class DescribedTables {
                 from.origin(rules.setting()), table.parts(), false, false, made, pending, null, List.of()));
     }
 
-    /** Renames the sink's outdated composite types, so that a column's can be created. A refusal is ignored here, since that creation then warns. */
+    /**
+     * Renames the user types of a column that the sink has created earlier and whose composite definition has since changed in the source. This frees their
+     * names, so that the types can be created with the new definition. If the database refuses the renaming, this method ignores that, since creating the
+     * column then warns.
+     */
     private void setTypesAside(@Nullable ColumnDefinition column) {
         if (column != null
                 && rules.separatesKeys()
@@ -375,7 +412,8 @@ public final class DescribedTables {
         try {
             plain.run();
         } catch (JdbiException e) {
-            // Removes the note, so that a table that the user now makes does not get its constraints.
+            // Remove the note that was stored for the new table. The user may now create the table by hand, and the
+            // sink must not add the note's pending constraints to that table.
             TableNote announced = statements.database().isTransient(e) ? null : notes.of(from.wanted());
             if (announced != null) {
                 notes.remove(announced);

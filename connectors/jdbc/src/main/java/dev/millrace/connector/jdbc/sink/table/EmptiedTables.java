@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the tables that have lost all their rows while the sink was stopped.
  *
- * <p>Each task looks before it writes, since its new rows would hide the loss from the others. The first task changes the table's note and
- * rewinds all partitions in one transaction. So no task waits for another, and no second rewind repeats rows.
+ * <p>Every task checks the tables before it writes, since a table with new rows would no longer look emptied to the other tasks. The first task that finds an
+ * emptied table does two things in one transaction: it marks the table as empty in its note, and it rewinds all partitions of the topic. The other tasks then
+ * see the changed note and do nothing. So no task waits for another, and no second rewind writes rows twice.
  */
 public final class EmptiedTables {
 
@@ -36,10 +37,11 @@ public final class EmptiedTables {
     }
 
     /**
-     * Warns of each emptied table of these topics, and has it written again. A table without a key is not, since it may be a queue that its reader empties.
+     * Warns of each emptied table of these topics, and rewinds the table's topic so that the rows are written again. The topic is not rewound if it has several
+     * tables, or if the table has no key. A table without a key may be a queue that its reader empties on purpose.
      *
-     * @param isContinued whether the sink has a stored offset for a topic; without one, all records come anyway
-     * @param rewrite resets a topic's stored offsets, in a transaction
+     * @param isContinued whether the sink has a stored offset for a topic. Without an offset, all records are written anyway
+     * @param rewrite resets a topic's stored offsets, in the given transaction
      */
     public void find(Set<String> topics, Predicate<String> isContinued, BiConsumer<Handle, String> rewrite) {
         notes.reload();
@@ -78,7 +80,10 @@ public final class EmptiedTables {
                 : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null, List.of());
     }
 
-    /** Returns whether a table has exactly the columns that the sink has made. Without a table id, only this tells it from one that the user has recreated. */
+    /**
+     * Returns whether a table has exactly the columns that the sink has made. In a database without table ids, this is the only way to tell the sink's table
+     * from a table that the user has created under the same name.
+     */
     private static boolean hasOnly(TableNote.Made made, Catalog.@Nullable Table table) {
         return table != null
                 && table.columns().size() == made.columns().size()

@@ -40,7 +40,10 @@ final class GrownTypes {
         this.mixesTypes = dialect.mixesTypes();
     }
 
-    /** Returns whether a value is out of a column's range or labels, which the sink's conversion leaves to the database to check. */
+    /**
+     * Returns whether a value does not fit a column: a whole number is out of range, an enum lacks the label, or a text is no valid date or time. The sink's
+     * conversion of values does not detect these cases, since it leaves them to the database.
+     */
     boolean isBeyond(ColumnType column, Object value) {
         if (column.kind() == Kind.ENUM && column.name().regionMatches(true, 0, "ENUM", 0, 4)) {
             return !column.name().contains("'" + value.toString().replace("'", "''") + "'");
@@ -56,10 +59,10 @@ final class GrownTypes {
     }
 
     /**
-     * Returns the SQL of a wider type that holds a value too; null if there is none.
+     * Returns the SQL of a wider type that holds both the column's present values and {@code value}; null if there is none.
      *
-     * @param field the column as the record would make it
-     * @param value as a Java object
+     * @param field the column that the sink would create for the value's field in a new table
+     * @param value the value as a Java object
      */
     @Nullable
     String of(ColumnType column, Column field, List<Column> keys, Object value) {
@@ -72,7 +75,8 @@ final class GrownTypes {
                 && !Set.of(Kind.JSON, Kind.UUID, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
-        // A history keeps its old versions, so its column must hold both kinds of values, as text does.
+        // Text is the last candidate. A history table may always fall back to text, since it keeps old versions of
+        // rows, so its column must hold values of the old type as well as the new one.
         boolean isOfHistory = keys.stream().anyMatch(key -> key.name().equals(History.KEY_HASH));
         if (isOfHistory || column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
@@ -95,7 +99,10 @@ final class GrownTypes {
         return null;
     }
 
-    /** Returns whether a wider type would change nothing. In SQLite the names count too, since only they tell NUMERIC from DECIMAL BLOB. */
+    /**
+     * Returns whether changing a column to the type {@code wider} would gain nothing, because the column already holds all values of that type. In SQLite the
+     * types' names must be equal too: NUMERIC and DECIMAL BLOB differ only by name here, but only DECIMAL BLOB keeps all digits of a long decimal.
+     */
     private boolean isSame(ColumnType wider, ColumnType column) {
         return holds(column, wider) && (!mixesTypes || wider.name().equalsIgnoreCase(column.name()));
     }
@@ -122,7 +129,10 @@ final class GrownTypes {
         return value instanceof Number && Numbers.notFinite(value) == null ? new BigDecimal(value.toString()) : null;
     }
 
-    /** Returns whether one type takes all values of another unchanged. The database itself refuses to cut long text or bytes. */
+    /**
+     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. Lengths are not always compared, as for two binary
+     * types, since the database itself refuses a change that would cut long text or bytes.
+     */
     boolean holds(ColumnType wide, ColumnType narrow) {
         Kind kind = narrow.kind();
         boolean isWhole = kind == Kind.WHOLE_NUMBER || kind == Kind.BOOLEAN;
@@ -151,7 +161,10 @@ final class GrownTypes {
         };
     }
 
-    /** Returns whether a text type of limited length, which can be indexed, is worth trying for a column that can't become the {@code wanted} text. */
+    /**
+     * Returns whether the text type {@code limited} is worth trying after the database has refused to change a column to the text type {@code wanted}. The
+     * refusal may come from an index, which needs text of limited length. The try is worthwhile if {@code limited} is wider than the column's present type.
+     */
     boolean isTextBetween(ColumnType column, String limited, String wanted) {
         ColumnType step = types.existing(limited);
         return types.existing(wanted).kind() == Kind.TEXT && holds(step, column) && !holds(column, step);
@@ -161,7 +174,10 @@ final class GrownTypes {
         return !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY).contains(type.kind());
     }
 
-    /** Returns an enum's labels in lower case. A database in which case matters refuses a wrong change by itself. */
+    /**
+     * Returns an enum's labels in lower case, so that they are compared without regard to case. This is safe even in a database where case matters, since that
+     * database refuses a change of type that would lose a label.
+     */
     private static List<String> labels(ColumnType type) {
         return List.of(type.name()
                 .toLowerCase(Locale.ROOT)
@@ -169,7 +185,10 @@ final class GrownTypes {
                 .split("', ?'", -1));
     }
 
-    /** Returns the range of a column's values. Whole numbers count as decimals, as they may have any size, and other kinds as text. */
+    /**
+     * Returns the range of a column's values. A whole number type is described as a decimal with enough digits, since whole number types come in any size. A
+     * type that is neither a number nor a date or time is described as text.
+     */
     private static TypeBounds boundsOf(ColumnType column) {
         return switch (column.kind()) {
             case BOOLEAN, WHOLE_NUMBER ->

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Indexes the key of a query's result table, which has no primary key because a group may be null. The index is unique unless that would refuse long values. Its
- * name has a hash of its columns.
+ * Creates an index on the key columns of a table that holds a query's result. Such a table has no primary key, because a GROUP BY column may be null.
+ *
+ * <p>The index is unique if it covers the whole key. It is not unique if it has to shorten long values or leave columns out. The index's name contains a hash
+ * of the key's column names, so that an index for another key can be recognized.
  */
 public final class KeyIndexes {
 
@@ -31,7 +33,7 @@ public final class KeyIndexes {
         this.dialect = database.dialect();
     }
 
-    /** Gives a table its index, unless it has one or a primary key. Another task may do the same. */
+    /** Creates the index on a table's key, unless the table already has such an index or a primary key. Another task may try the same at the same time. */
     public void create(Catalog.Table table, List<String> key) {
         if (hasKey(table)) {
             return;
@@ -42,7 +44,8 @@ public final class KeyIndexes {
         boolean isWhole = columns.size() == key.size()
                 && parts.equals(
                         Dialect.names(columns).stream().map(dialect::quote).toList());
-        // The name includes the table's id, since a renamed former table keeps its index's name.
+        // The index's name includes a hash of the table's id. An earlier table of this name may have been renamed, and
+        // that table's index still has its old name, which must not collide with the new one.
         String id = table.name() + statements.database().catalog().idOf(table.name());
         JdbiException refusal = parts.isEmpty()
                 ? null

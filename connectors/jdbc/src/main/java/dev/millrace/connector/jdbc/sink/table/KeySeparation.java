@@ -9,8 +9,11 @@ import dev.millrace.rows.contract.problem.Code;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Splits a primary key's column that a field has shared with the record's key, when a row shows that they were equal only by chance. The column stays in the
- * primary key under a new name, and the field gets a copy. The copy keeps a temporary name until {@link #finish}, so a task may die after any statement.
+ * Splits one primary key column into two columns: one for the record's key, and one for a field of the record's value. The two have shared the column while
+ * their values were equal, and the split is needed when a record arrives in which they differ.
+ *
+ * <p>The original column stays in the primary key under a new name. The field gets a copy of the column. The copy has a temporary name until {@link #finish}
+ * renames it, so a task may die after any statement without harm.
  */
 public final class KeySeparation {
 
@@ -22,7 +25,9 @@ public final class KeySeparation {
         this.growth = growth;
     }
 
-    /** Copies a column, and renames it. Returns whether the database has done so. */
+    /**
+     * Copies the column {@code shared} to a column with a temporary name, and renames the original to {@code keyName}. Returns false if the database refuses.
+     */
     public boolean begin(Catalog.Table table, TableColumn shared, String keyName) {
         String name = statements.quote(table.name());
         String copy = copyOf(shared.name());

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origin of the records for one table.
+ * Describes where the records for one table come from.
  *
- * @param wanted the table that the settings name
+ * @param wanted the table that the settings name for the records
  * @param topic the records' topic before any transform
- * @param defined the source's definition of the table; null unless the records come straight from that source's topic
- * @param own the sink's engine if it uses the source's SQL as it is, which needs the same kind of database; else null
+ * @param defined the definition of the source's table; null unless the records come straight from that table's topic
+ * @param own the sink's engine if the sink uses the source's SQL unchanged, which requires that both are the same kind of database; else null
  */
 public record Provenance(
         TableName wanted,
@@ -44,7 +44,7 @@ public record Provenance(
         return new TableNote.Origin(wanted.toString(), topic, setting.apply(topic), schema, table);
     }
 
-    /** Returns the note on a column that the sink makes with a type. */
+    /** Returns the entry for a table's note that says that the sink makes the column {@code name} with the type {@code type}. */
     TableNote.MadeColumn made(String name, String type) {
         ColumnDefinition ofAnyEngine = columns().get(name);
         ColumnDefinition column = ownColumn(name);

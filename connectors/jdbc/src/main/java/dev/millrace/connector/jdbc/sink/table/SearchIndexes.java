@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds the indexes that spare the sink full table scans: for a history, and for many deletes in a keyless table that the sink has made. */
+/**
+ * Adds indexes so that the sink can find rows without scanning a whole table. Two kinds of tables get them: history tables, and tables without a key that the
+ * sink has made and that receive many deletes.
+ */
 public final class SearchIndexes {
 
     private static final Logger LOG = LoggerFactory.getLogger(SearchIndexes.class);
 
-    /** After so many deletes, the column in which they had the most distinct values gets the index. */
+    /** The number of deletes that are sampled in a table without a key. The column with the most distinct values in this sample then gets an index. */
     private static final int SAMPLE_ROWS = 200;
 
     private static final Set<ColumnType.Kind> UNFIT =

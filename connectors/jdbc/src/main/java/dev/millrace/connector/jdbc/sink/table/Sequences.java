@@ -18,13 +18,16 @@ import java.util.Map;
 import java.util.Set;
 import org.jdbi.v3.core.JdbiException;
 
-/** Moves the sequences of tables past their rows, and past the last numbers of their sources. */
+/**
+ * Advances the sequences of tables, so that a later insert does not get a number that is already taken. Each sequence is moved past the values in its column,
+ * and past the last number that the source's sequence has issued.
+ */
 final class Sequences {
 
     private final Statements statements;
     private final Omissions omissions;
 
-    /** The last numbers of the sources' sequences, for each table that this task has written, by the name of its note. */
+    /** The last numbers that the source's sequences have issued, for each table that this task has written. The key is {@code TableNote.Origin.name}. */
     private final Map<String, List<TableNote.Last>> written = new HashMap<>();
 
     private final Set<TableName> withoutSequences = new HashSet<>();

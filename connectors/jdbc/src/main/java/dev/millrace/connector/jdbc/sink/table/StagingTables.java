@@ -29,9 +29,12 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds tables while readers still see their old rows. The new rows go to a staging table, which is created and widened like any table. At the end of the
- * step, the table takes its columns, key and rows. Where DDL would commit the transaction, that swap follows right after the commit. The step marks the staging
- * table's note as filled, so the next task completes the swap after a kill. Task's thread only.
+ * Rebuilds tables in such a way that readers see the old rows until all new rows are ready. The new rows go to a staging table, which is created and widened
+ * like any other table. At the end of the step (the transaction that writes the rows), the real table takes over the staging table's columns, key and rows.
+ * This is called the swap.
+ *
+ * <p>In a database where DDL would commit the transaction, the swap runs right after the step's commit instead. The step itself marks the staging table as
+ * filled in that table's note. So if the task is killed between the commit and the swap, the next task finds the mark and does the swap. Task's thread only.
  */
 public final class StagingTables {
     private final Statements statements;
@@ -40,8 +43,10 @@ public final class StagingTables {
     private final ColumnGrowth growth;
 
     /**
-     * @param rows the table's number of rows at the beginning
-     * @param causeToArchive the reason to keep a copy of these rows; null if the sink has written them all
+     * A rebuild that is in progress.
+     *
+     * @param rows the number of rows that the table had when the rebuild began
+     * @param causeToArchive the reason to keep a copy of those old rows; null if the sink has written all of them itself
      */
     private record Rebuild(
             TableNote note, long rows, @Nullable String causeToArchive) {}
@@ -60,7 +65,10 @@ public final class StagingTables {
         return TableName.in(table.schema(), name);
     }
 
-    /** Redirects the next rows of a table that the sink has made to its staging table. Returns false if a user's foreign key depends on its rows. */
+    /**
+     * Begins to rebuild a table that the sink has made: from here on, the table's new rows go to its staging table. Returns false, and begins no rebuild, if
+     * the table has rows and a foreign key that the user has made refers to the table.
+     */
     public boolean begin(TableName table, @Nullable String causeToArchive) {
         growth.settle(table);
         new Suspension(statements, notes).suspend(table);
@@ -73,7 +81,10 @@ public final class StagingTables {
         return true;
     }
 
-    /** Begins a rebuild that {@link #accept} ends. It rolls an open step back first, since a later rollback would undo the staging table too. */
+    /**
+     * Begins a rebuild that is not part of a step. The caller ends it with {@link #accept} and {@link #settle}. Any open transaction is rolled back first,
+     * since otherwise a later rollback of that transaction would also undo the creation of the staging table.
+     */
     public boolean beginOutsideStep(TableName table) {
         database.rollBack();
         return begin(table, null);
@@ -87,7 +98,7 @@ public final class StagingTables {
         return open.containsKey(table);
     }
 
-    /** Returns the staging table for the table that the settings name, if it has one. */
+    /** Returns the staging table of {@code wanted}, the table that the settings name, if that table is being rebuilt. Otherwise it returns {@code wanted}. */
     TableName redirect(TableName wanted) {
         return open.values().stream()
                 .map(Rebuild::note)
@@ -97,7 +108,7 @@ public final class StagingTables {
                 .orElse(wanted);
     }
 
-    /** Returns the table that a staging table will replace, or any other table itself. */
+    /** If {@code written} is a staging table, returns the table that it will replace. Otherwise it returns {@code written}. */
     public TableName destination(TableName written) {
         for (TableName table : open.keySet()) {
             if (stagingOf(table).toString().equalsIgnoreCase(written.toString())) {
@@ -107,14 +118,20 @@ public final class StagingTables {
         return written;
     }
 
-    /** Keeps a new staging table out of the database's replication. If the database refuses that, it only writes more to its log. */
+    /**
+     * If a newly created table is a staging table, excludes it from the database's own replication. A refusal is ignored, since the only cost is that the
+     * database writes more to its log.
+     */
     void onCreated(TableName table) {
         if (!destination(table).equals(table)) {
             statements.engine().unpublishing(table).ifPresent(statements::attempt);
         }
     }
 
-    /** Counts a table's rows whose primary key its staging table lacks; all rows without one. */
+    /**
+     * Counts the rows of a table whose primary key value is missing from its staging table. All rows count as missing if the keys can't be compared: when there
+     * is no staging table or no primary key, or when the key's types differ between the two tables.
+     */
     public long countMissing(Catalog.Table table) {
         Catalog.Table staging = statements.find(stagingOf(table.name()));
         List<String> key = table.primaryKey();
@@ -143,7 +160,10 @@ public final class StagingTables {
                 .one());
     }
 
-    /** Ends the rebuilds before the step's commit: archives old rows where needed, marks the staging tables as filled, and swaps them in if DDL allows it. */
+    /**
+     * Ends the rebuilds just before the step's commit. It copies old rows to an archive table where needed, and marks the staging tables as filled. If the
+     * database can run DDL within a transaction, it also swaps the staging tables in. Otherwise {@link #settle} does the swap after the commit.
+     */
     public void complete(LongTransaction transaction) {
         open.forEach((table, rebuild) -> {
             boolean archives = count(table, "") > (rebuild.causeToArchive() == null ? rebuild.rows() : 0);
@@ -188,7 +208,7 @@ public final class StagingTables {
                 handle, "CREATE TABLE " + statements.quote(old) + " AS SELECT * FROM " + statements.quote(table));
     }
 
-    /** Returns nothing if the table or its staging table is missing. */
+    /** Returns the description of the swap that moves a staging table's contents into its table; nothing if either table is missing. */
     private Optional<Refill> refill(TableName name) {
         Catalog.Table table = statements.find(name);
         Catalog.Table staging = statements.find(stagingOf(name));
@@ -252,7 +272,7 @@ public final class StagingTables {
         Optional.ofNullable(notes.of(stagingOf(table))).ifPresent(note -> notes.put(note.with(true, note.pending())));
     }
 
-    /** Completes the rebuilds that are committed, and drops the staging tables of the others. */
+    /** Finishes the rebuilds of the chosen tables. A staging table that is marked as filled is swapped in. Any other staging table is dropped with its rows. */
     public void settle(Predicate<TableName> isChosen) {
         notes.reload();
         growth.forget();

@@ -24,9 +24,9 @@ record Statements(Database database, Engine engine) {
     private static final Logger LOG = LoggerFactory.getLogger(Statements.class);
 
     /**
-     * Returns the database's refusal; null if the work is done.
+     * Runs DDL statements. Returns null if they succeed, or the exception with which the database has refused them.
      *
-     * @throws JdbiException when a retry may help
+     * @throws JdbiException if the failure is transient, so that a retry may help
      */
     @Nullable
     JdbiException attempt(HandleConsumer<SQLException> work) {
@@ -84,7 +84,7 @@ record Statements(Database database, Engine engine) {
         return "ALTER TABLE " + quote(table) + " RENAME TO " + quote(renamed);
     }
 
-    /** Returns the first of a column's forms that the database takes; else the last. */
+    /** Returns the first of a column's possible declarations that the database accepts in a temporary table. The last declaration is the untested fallback. */
     ColumnSql firstTaken(List<ColumnSql> forms) {
         String probe = quote("millrace_" + UUID.randomUUID());
         for (ColumnSql form : forms.subList(0, forms.size() - 1)) {
@@ -119,7 +119,7 @@ record Statements(Database database, Engine engine) {
         return database.catalog().find(table);
     }
 
-    /** Returns whether a table has rows. One that the sink's user may not read counts as filled. */
+    /** Returns whether a table has rows. If the sink's database user may not read the table, the table is assumed to have rows. */
     boolean hasRows(TableName table) {
         return database.unlessRefused(() -> database.catalog().hasRow(table, "1 = 1"))
                 .orElse(true);

@@ -12,8 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drops the constraints that the sink has added to a table, until {@link Completion} adds them again. A second load replaces the first one's rows one by one, so
- * the mix of both may violate a key that holds for each load alone.
+ * Drops the constraints that the sink has added to a table, until {@link Completion} adds them again.
+ *
+ * <p>This is needed when a table is loaded a second time. The new rows replace the old rows one by one, so for a while the table has a mix of both. That mix
+ * may violate a unique or foreign key, even though the old rows alone and the new rows alone satisfy the key.
  */
 record Suspension(Statements statements, TableNotes notes) {
 
@@ -35,7 +37,10 @@ record Suspension(Statements statements, TableNotes notes) {
         return own != null && dropForeignKeys(own, columns -> columns.contains(column));
     }
 
-    /** Drops the foreign keys from and to a table, chosen by their columns in it. */
+    /**
+     * Drops the foreign keys that the sink has added from or to the table of {@code own}. A key is dropped only if {@code chosen} accepts the key's columns in
+     * that table. Returns whether any key was dropped.
+     */
     private boolean dropForeignKeys(TableNote own, Predicate<List<String>> chosen) {
         boolean dropped = false;
         for (TableNote note : notes.own()) {
@@ -76,7 +81,10 @@ record Suspension(Statements statements, TableNotes notes) {
         return notes.own(table).stream().findFirst().orElse(null);
     }
 
-    /** Drops the chosen constraints of a note's table, and notes them as pending. One that the user has dropped already is forgotten. */
+    /**
+     * Drops the chosen constraints of the table whose note has this name, and records them as pending, so that they are added again later. A constraint that
+     * can't be dropped, as when the user has dropped it already, is removed from the note and is not added again.
+     */
     private boolean drop(String name, Predicate<Constraint> chosen) {
         TableNote note = notes.own().stream()
                 .filter(each -> each.origin().name().equals(name))
@@ -90,7 +98,7 @@ record Suspension(Statements statements, TableNotes notes) {
         TableNote.Added kept = new TableNote.Added(
                 added.engine(),
                 added.constraints().stream().filter(chosen.negate()).toList());
-        // The note changes first, so that after a crash the next task adds them again.
+        // Record the constraints as pending before dropping them, so that after a crash the next task adds them again.
         notes.put(withPending(note, added.engine(), all));
         List<Constraint> dropped = all.stream()
                 .filter(each -> statements.attempt(statements.engine().drop(note.name(), each)) == null)

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCreation {
 
-    /** How much of the source's definition an attempt uses: all, only the column forms that the database takes, or those without the table's options. */
+    /**
+     * The attempts to create the table, in order. {@code ALL} uses the source's whole definition. {@code TAKEN_COLUMNS} simplifies each column until the
+     * database accepts it. {@code PLAIN_TABLE} also leaves out the table's options, its inline constraints, and the source's names for its key and sequences.
+     */
     private enum Attempt {
         ALL,
         TAKEN_COLUMNS,
@@ -49,7 +52,9 @@ final class TableCreation {
     private final List<String> types = new ArrayList<>();
     private final Map<String, ColumnSql> taken = new HashMap<>();
 
-    /** The parts of the definition that the last attempt has omitted. The next field has those that it has put off. */
+    /**
+     * The parts of the definition that the last attempt has left out for good. {@link #later} has the constraints that are only put off until after the load.
+     */
     private final List<Omitted> omitted = new ArrayList<>();
 
     private final List<Constraint> later = new ArrayList<>();
@@ -72,9 +77,9 @@ final class TableCreation {
     }
 
     /**
-     * Creates the table, and returns whether it exists. After false, the caller creates a plain one.
+     * Tries to create the table, and returns whether it exists afterwards. If not, the caller creates the table without the source's definition.
      *
-     * @param beforeEach runs before each attempt, to store the work that would be left after it
+     * @param beforeEach runs before each attempt, so that the caller can store the work that is left to do if this attempt succeeds
      */
     boolean create(Runnable beforeEach) {
         if (own) {
@@ -150,7 +155,10 @@ final class TableCreation {
         return before;
     }
 
-    /** Returns whether a column is MySQL's usual BIGINT UNSIGNED id. By its range it would become a decimal, for which other databases have no sequence. */
+    /**
+     * Returns whether a column is a BIGINT UNSIGNED id from MySQL, that is, one with a sequence or in a foreign key. The caller declares such a column as a
+     * signed 64-bit integer. The full unsigned range would need a decimal column, and other databases can't give a decimal column a sequence.
+     */
     private boolean isUnsignedId(ColumnDefinition column) {
 
         Dialect source = own ? null : Dialects.named(defined.table().engine());
@@ -229,7 +237,10 @@ final class TableCreation {
         return " " + engine.plainOptions();
     }
 
-    /** Sorts the constraints into those to add after the load and those to omit. Returns the clauses of the rest, which CREATE TABLE must have. */
+    /**
+     * Sorts the source's constraints into three groups. Those to add after the load go to {@link #later}, and those to leave out go to {@link #omitted}. The
+     * rest can only be declared within CREATE TABLE, and this method returns their clauses.
+     */
     private List<String> sortConstraints(Attempt attempt) {
         later.clear();
         List<String> clauses = new ArrayList<>();
@@ -259,7 +270,10 @@ final class TableCreation {
         return clauses;
     }
 
-    /** Returns a constraint's clause for CREATE TABLE, or null. An enforced foreign key is omitted: it would refuse all rows until its parent exists. */
+    /**
+     * Returns a constraint's clause for CREATE TABLE; null if the constraint must be left out. A foreign key is left out if the database enforces foreign keys,
+     * since the key would refuse all rows until the parent table exists.
+     */
     private @Nullable String clause(Constraint constraint) {
         Constraint.Parent parent = constraint.parent();
         if (parent == null) {

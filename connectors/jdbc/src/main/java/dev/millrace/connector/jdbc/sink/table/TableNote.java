@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a table that the sink stores for its later starts.
+ * The facts about a table that the sink stores for its later starts. Comments call this record the table's note.
  *
- * @param table the parts of its name
- * @param prepared whether the user has made it. A table of an earlier release is neither prepared nor {@code made}
- * @param filled whether it had rows when the sink last looked
- * @param stamp see {@link TableStamps}; empty after the sink has changed the table, until it takes a new stamp
+ * @param table the parts of the table's name
+ * @param prepared whether the user has made the table. For a table that the sink wrote before it had a note, this is false and {@code made} is null
+ * @param filled whether the table had rows when the sink last looked
+ * @param stamp the hashes by which {@link TableStamps} detects changes by others; empty after the sink has changed the table, until it takes a new stamp
  */
 public record TableNote(
         Origin origin,
@@ -28,18 +28,19 @@ public record TableNote(
     /**
      * The source of the table's records.
      *
-     * @param name the table that the settings name for the records, which identifies the note
-     * @param setting the table that the settings name for the topic before any transform
-     * @param schema with {@code table}, the name of the source's table; both are empty if it is not known
+     * @param name the table that the settings name for the records, after any transforms. This name identifies the note
+     * @param setting the table that the settings name for the original topic, before any transform
+     * @param schema the schema of the source's table; empty if that table is not known
+     * @param table the name of the source's table; empty if that table is not known
      */
     public record Origin(String name, String topic, String setting, String schema, String table) {}
 
     /**
-     * The parts that the sink has made.
+     * The parts of a table that the sink has made itself.
      *
-     * @param id see {@code Engine.tableId}
-     * @param types user types, each by its {@code Engine.typeName} or its identifier
-     * @param storeId the id that the table of offsets had at that time; empty if it is not known
+     * @param id the table's id from {@code Engine.tableId}, which changes when the table is dropped and created again
+     * @param types the user-defined types that the sink has created, each given by its {@code Engine.typeName} or by its id in the database
+     * @param storeId the id that the table of offsets had when {@code id} was stored; empty if it is not known
      */
     public record Made(String id, List<MadeColumn> columns, List<String> types, String storeId) {
 
@@ -57,14 +58,17 @@ public record TableNote(
     }
 
     /**
-     * A column that the sink has made. It counts as the sink's only as long as it has this type.
+     * A column that the sink has made. If the column's actual type differs from {@code type}, the user has altered it, and it no longer counts as the sink's.
      *
-     * @param sourceType its type in the source, if that is the same kind of database
-     * @param followed its last known type in a source of any kind; empty after it has grown
+     * @param sourceType the type of the source's column, if the source is the same kind of database; else empty
+     * @param followed the last known type of the source's column, in any kind of database; empty after the sink has widened its own column
      */
     public record MadeColumn(String name, String type, String sourceType, String followed) {
 
-        /** The noted type while a statement adds or changes the column, since most databases can't commit DDL together with the note. */
+        /**
+         * A placeholder for {@code type}, stored before a statement adds or changes the column and replaced with the real type afterwards. Most databases can't
+         * commit DDL in one transaction with the note, so the placeholder tells the next task after a crash to look up the real type.
+         */
         static final String ANNOUNCED = "";
 
         MadeColumn with(String otherType) {
@@ -114,7 +118,7 @@ public record TableNote(
         return new TableNote(origin, table, prepared, filled, made, pending, added, other);
     }
 
-    /** Returns whether the table is named after its source, whose name has another letter case now. */
+    /** Returns whether the table is named after its source table, and the source table has since been renamed only in letter case, as from Orders to orders. */
     boolean isRespelledAs(TableDefinition source) {
         return name().table().equals(origin.table())
                 && !origin.table().equals(source.name())
@@ -132,7 +136,7 @@ public record TableNote(
                 && origin.table().equals(parent.table());
     }
 
-    /** Returns whether the rows have come from a table of this name in another schema. */
+    /** Returns whether the table's rows have come from a source table that has the same name as {@code source}, but is in another schema. */
     boolean isOfNamesake(TableDefinition source) {
         return origin.table().equals(source.name()) && !origin.schema().equals(source.schema());
     }

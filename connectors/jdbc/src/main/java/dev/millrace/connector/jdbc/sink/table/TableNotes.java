@@ -135,7 +135,10 @@ public final class TableNotes {
         return store == null ? "" : idOf(store.table());
     }
 
-    /** Returns whether a table is still the one that a sink has made, by its id. If the table of offsets has a new id too, both were restored from a dump. */
+    /**
+     * Returns whether a table is still the one that a sink has made, and has not been dropped and created again. The table's id must equal the id in the note.
+     * There is one exception: if the table of offsets has a new id too, the database was restored from a dump, and the table still counts as the sink's.
+     */
     boolean isStillMade(TableNote note) {
         TableNote.Made made = note.made();
         return made != null
@@ -186,7 +189,8 @@ public final class TableNotes {
                 if (database.kindOf(e) != FailureKind.DUPLICATE_KEY) {
                     throw e;
                 }
-                // Another task has just written its first note.
+                // Another task has just inserted the same note, so the insert has failed. A second try updates that
+                // row.
                 database.transaction(handle -> write(handle, store, note));
             }
         }
@@ -204,7 +208,8 @@ public final class TableNotes {
     }
 
     /**
-     * Replaces a note and does other work in one transaction, unless another task has changed the note. Returns whether it has done so.
+     * Replaces the note {@code old} with {@code note}, and runs {@code work} in the same transaction. If another task has changed the stored note meanwhile,
+     * this method does neither and returns false.
      */
     boolean replace(TableNote old, TableNote note, Consumer<Handle> work) {
         if (store == null) {

@@ -36,7 +36,7 @@ public final class TablePlaces {
         present.clear();
     }
 
-    /** Returns the table for some records. A table that the connector has begun to write keeps its schema and name. */
+    /** Returns the name of the table to which the records of this origin go. A table that the connector has begun to write keeps its schema and name. */
     public TableName place(Provenance from) {
         TableName wanted = from.wanted();
         DefinedTable defined = from.defined();
@@ -51,7 +51,8 @@ public final class TablePlaces {
         }
         TableName ofSource = placeOf(defined.table(), wanted);
         if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
-            // A topic's name with a schema or hash may be too long for a table. Only such names are cut.
+            // A table name that is derived from a topic may be too long, since the topic's name may add a schema or a
+            // hash to the source table's name. Only such a derived name is shortened here.
             String own = defined.table().name();
             boolean isMadeUp = wanted.parts().size() == 1
                     && wanted.table().length() <= from.topic().length()
@@ -72,7 +73,10 @@ public final class TablePlaces {
         return wanted;
     }
 
-    /** Returns the name that a source gives its table, unless the connector has already begun that table under its topic's name. */
+    /**
+     * Chooses between two names for a table: {@code own} comes from the source's name for the table, and {@code ofTopic} comes from the topic's name. Returns
+     * {@code own}, unless the connector has already begun to write the table as {@code ofTopic} and has no note for {@code own}.
+     */
     public TableName begunAs(TableName own, TableName ofTopic, String topic) {
         boolean isBegun = notes.own().stream()
                 .map(TableNote::origin)
@@ -88,8 +92,10 @@ public final class TablePlaces {
     }
 
     /**
-     * Returns the work that renames or moves the sink's own table, when its topic's source has got another letter case or another schema; else null. A mirror's
-     * topic then has only the differences, so they must be applied to the former rows.
+     * Returns the work that makes a table of the sink follow its source table; null if there is nothing to do. The table is renamed if the source table's name
+     * has changed in letter case. It is moved if a mirror's source table is now in another schema.
+     *
+     * <p>Creating a new table would not do: a mirror sends only the differences from the rows that it has sent before, so the table must keep those rows.
      *
      * @param placed the result of {@link #place}
      */
@@ -99,7 +105,8 @@ public final class TablePlaces {
         if (defined == null || note == null || note.made() == null || !rules.separatesKeys()) {
             return null;
         }
-        // The note's table is missing if a task has died between the move and the note.
+        // The table under the noted name is missing if a task has moved it and died before updating the note. The work
+        // is then repeated, so that the note gets updated.
         boolean moves = isMirrored
                 && note.isOfNamesake(defined.table())
                 && (statements.find(placed) == null || statements.find(note.name()) == null);

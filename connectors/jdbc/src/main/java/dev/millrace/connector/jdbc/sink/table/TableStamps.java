@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Notices that someone else has truncated, replaced or altered a table, also while the sink was stopped. A table's stamp has the hashes of its
- * {@linkplain Engine#tableFacts facts}, and is part of its note. The sink's own changes of a table clear it.
+ * Detects that another user has truncated, replaced or altered a table, even while the sink was stopped.
+ *
+ * <p>For this purpose, a table's note has a stamp: the hashes of {@linkplain Engine#tableFacts facts} that changes of rows don't affect, such as the columns'
+ * types. When the sink itself changes a table, it clears the stamp, so that its own change is not reported.
  */
 public final class TableStamps {
 
@@ -26,7 +28,10 @@ public final class TableStamps {
         notes.own(table).forEach(note -> notes.put(note.withStamp(List.of())));
     }
 
-    /** Stamps the tables that this task has just made or altered. If that waited, a change by others could pass as the sink's own. */
+    /**
+     * Takes new stamps of the tables that this task has just made or altered. Call it soon after such a change: until a table has its new stamp, a change by
+     * another user can't be told from the sink's own change.
+     */
     public void renewOwnChanges(Predicate<String> topics) {
         notes.takeUnstamped().stream()
                 .filter(table -> notes.own(table).stream()
@@ -35,7 +40,10 @@ public final class TableStamps {
                 .forEach(this::renew);
     }
 
-    /** Stores a table's present stamp. Returns whether a fact of the former stamp is gone; a column or partition that was only added does not count. */
+    /**
+     * Stores a table's present stamp. Returns whether another user has changed the table, that is, whether a fact of the former stamp no longer holds. A column
+     * or partition that was only added does not count as a change.
+     */
     public boolean renew(TableName table) {
         List<TableNote> own = notes.own(table);
         if (own.isEmpty()) {
@@ -51,7 +59,8 @@ public final class TableStamps {
                 .toList();
         boolean hasChanged = false;
         for (TableNote note : own) {
-            // If the note is not replaced, another task has changed it, and perhaps the table too.
+            // The replacement fails if another task has changed the note. That task may have altered the table too, so
+            // a difference between the stamps is not reported then.
             if (!present.equals(note.stamp()) && notes.replace(note, note.withStamp(present), nothingElse -> {})) {
                 hasChanged |= !Set.copyOf(present).containsAll(note.stamp());
             }
