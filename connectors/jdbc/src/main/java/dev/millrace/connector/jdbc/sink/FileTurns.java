@@ -4,11 +4,14 @@ import java.util.List;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Decides when a sink pauses, so that other programs can lock its database's file, which steady traffic would never allow. The sink writes in turns. A turn ends
- * when the sink has caught up, or after half a minute of backlog. All tasks of a process follow one clock, so their pauses overlap.
+ * Decides when a sink that writes to a database in a local file pauses, so that other programs can lock the file. Without pauses, steady traffic would keep the
+ * file locked forever.
+ *
+ * <p>A turn is the time of writing between two pauses. It ends when the sink has caught up with its topics, or else after at most about half a minute. All
+ * tasks of a process compute their turns from the same origin, so their pauses overlap.
  */
 final class FileTurns {
-    /** Turns begin at multiples of this time. */
+    /** After a pause, the next turn begins at a multiple of this period, counted from {@link #originMs}. */
     private static final long PERIOD_MS = 2_000;
 
     private static final long PAUSE_MS_MIN = 500;
@@ -26,7 +29,11 @@ final class FileTurns {
     private long records;
     private boolean isOver;
 
-    /** @param originMs the time from which turns are counted, the same for all tasks. Times are those of the wall clock, like records' timestamps */
+    /**
+     * Begins the first turn. All times in this class are wall-clock times, since they are compared with the timestamps of records.
+     *
+     * @param originMs the time from which turns are counted, the same for all tasks
+     */
     FileTurns(long originMs, long nowMs) {
         this.originMs = originMs;
         this.startMs = nowMs + FIRST_TURN_MS_MIN;
@@ -41,7 +48,7 @@ final class FileTurns {
         isOver = (hasCaughtUp && records <= TRAFFIC_RECORDS_MAX) || nowMs >= next(TURN_MS_MAX, startMs);
     }
 
-    /** Returns the time to wait before the next batch, which may begin a turn. */
+    /** Returns how long the sink must pause before it writes the next batch: 0 during a turn. If the turn is over, this call also schedules the next turn. */
     long takePauseMs(long nowMs) {
         if (!isOver) {
             return 0;

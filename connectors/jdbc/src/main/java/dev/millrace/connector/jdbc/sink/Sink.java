@@ -48,8 +48,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running task: its connection, its retries, and its requests to the worker. The worker commits the offsets of durable rows
- * only. Task's thread only.
+ * Runs one task of the JDBC sink. It owns the task's database connection, retries after failures, and makes the task's requests to the worker. It lets the
+ * worker commit a record's offset only when the record's row is durable. Task's thread only.
  */
 public final class Sink implements TableWriter {
 
@@ -67,7 +67,10 @@ public final class Sink implements TableWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
 
-    /** Limits how long lost commits go unnoticed in partitions that get no records. */
+    /**
+     * The time between two runs of {@link #check}. The database may lose commits, as in a failover, and in a partition without new records only that check
+     * notices the loss.
+     */
     private static final long CHECK_INTERVAL_MS = 5_000;
 
     private static final long WAITING_INTERVAL_MS = 100;
@@ -92,10 +95,13 @@ public final class Sink implements TableWriter {
     private final DescribedTables described;
     private final @Nullable TableReports reports;
 
-    /** The topics whose partition 0 this task has. Only this task adds the indexes of their tables, and reports on them. */
+    /** The topics whose partition 0 is assigned to this task. This task alone adds indexes to the tables of these topics and reports on the tables. */
     private final Set<String> ownTopics = new HashSet<>();
 
-    /** Whether a step's records are still uncommitted. An empty batch then does not reset {@link #failures}, since it proves no recovery. */
+    /**
+     * Whether the worker has delivered records of a step that is not committed yet. While this is true, an empty batch does not reset {@link #failures}: the
+     * batch writes nothing, so its success does not show that the database has recovered.
+     */
     private boolean isStepDue;
 
     private int failures;
@@ -113,7 +119,8 @@ public final class Sink implements TableWriter {
         this.offsets = stored;
         this.described = SinkParts.describedTables(config, database, stored);
         Set<String> mirrored = TableSinkContext.of(context).requestWholeTransactions();
-        // A mirror's table may follow its source to a narrower type, which a history's old versions may not fit.
+        // The table of a mirrored topic may follow its source to a narrower column type. A history table must not,
+        // since its old versions may not fit that type. So with a history, no topic counts as mirrored.
         Tables tables =
                 new Tables(database, config.tableRules(), described, config.keepsHistory() ? Set.of() : mirrored);
         this.parts = SinkParts.of(
@@ -129,12 +136,16 @@ public final class Sink implements TableWriter {
                 : new TableReports(
                         database, config, stored, TableSinkContext.of(context).figures(), changes, clockMs);
         this.checkedMs = clockMs.getAsLong();
-        if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) { // Blocks can't be split to a smaller size.
+        // The worker's blocks of columnar records can't be split, so ask for them only if a whole block fits a batch.
+        if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) {
             TableSinkContext.of(context).preferBatches();
         }
     }
 
-    /** Returns whether a topic's table must keep all its rows, so that missing ones are reported. A history need not: users may delete old versions. */
+    /**
+     * Returns whether a topic's table must have all rows of its source, in which case the sink reports missing rows. That holds for the topics that come from
+     * mirrors, unless the sink keeps a history, where users may delete old versions.
+     */
     private boolean hasAllRows(String topic) {
         return !config.keepsHistory()
                 && TableSinkContext.of(context).steppedTopics().contains(topic);
@@ -155,7 +166,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Changes the offsets in the database, which override the worker's. */
+    /** Changes the offsets that the sink stores in the database. A task resumes from these offsets, not from those that the worker has committed. */
     public static void alterOffsets(JdbcSinkConfig config, Map<TopicPartition, Long> offsets) {
         if (config.exactlyOnce()) {
             try (Database database = Database.connect(config.connection())) {
@@ -164,7 +175,9 @@ public final class Sink implements TableWriter {
                     stored.createTable();
                     stored.alter(offsets);
                     KeyLogs logs = stored.keyLogs();
-                    if (logs != null) { // After a reset, the old rows must not be deleted automatically.
+                    // The key logs list the rows that each partition has written, so that a reload can delete them.
+                    // Forget the logs, since rows from before a change of offsets must not be deleted automatically.
+                    if (logs != null) {
                         logs.forget(log -> offsets.containsKey(log.origin().topicPartition()));
                     }
                 });
@@ -216,7 +229,8 @@ public final class Sink implements TableWriter {
     }
 
     /**
-     * Writes a batch, and does the work that is due. Under load, a later call finishes the batch and reports its failure.
+     * Writes a batch, and then does the periodic work that is due. Under load, this call may only add the batch to a larger transaction; see {@link PutSteps}.
+     * A later call then commits the batch, or throws if the batch has failed.
      *
      * @throws RetriableException when a retry may help
      */
@@ -334,7 +348,10 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Does the periodic work: checks for lost commits, adds indexes, and reports on tables. An outage only delays it, so an idle task never fails for one. */
+    /**
+     * Does the periodic work: checks for lost commits, adds indexes, and reports on tables. If the database is unavailable, the work is left to the next check,
+     * so that an outage never fails an idle task.
+     */
     private void check() {
         try {
             partitions.reload();
@@ -342,7 +359,8 @@ public final class Sink implements TableWriter {
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
             if (reports != null) {
-                // Rows to replace may go without any record, which would look as if a user had emptied the table.
+                // Leave out the topics whose old rows await their replacement. The sink may delete those rows without
+                // writing any record, and the report would mistake that for a user who has emptied the table.
                 reports.update(ownTopics.stream()
                         .filter(topic -> !parts.replacement().hasRowsToReplace(topic))
                         .collect(Collectors.toSet()));
@@ -374,7 +392,8 @@ public final class Sink implements TableWriter {
         if (failures == 1) {
             LOG.info("The database has failed, and the sink tries again up to max.retries times: {}", reason);
         }
-        // A call that has waited for a lock needs no further pause: another task may have freed it.
+        // Skip the pause if the first failed call has itself lasted as long as a pause. Such a call has probably waited
+        // for a lock, which another task may have freed by now.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
         context.timeout(unlocked || waited ? 1 : config.retryBackoffMs());
         return new RetriableException(reason, database.failed("", failure));
@@ -396,7 +415,8 @@ public final class Sink implements TableWriter {
             partitions.reload();
             return true;
         } catch (JdbiException e) {
-            // There is still no connection. The next batch finds the stale offset when it tries to move it.
+            // There is still no connection, so the offsets in memory may be stale. That is safe: if a stored offset
+            // differs, the next batch fails to update it, and the offsets are read again then.
             LOG.debug("offsets not reloaded: error={}", database.explain(e));
             return false;
         }

@@ -21,29 +21,40 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a step in one transaction when the source of a mirrored table changes its columns or key. The mirror then sends all rows again, so the rows before a
- * topic's last change are skipped. A table with a key is altered in place for a wider type or a renamed key. Any other change fills one of the {@link
- * StagingTables}. Task's thread only.
+ * Adapts a mirrored table within a step when its source table gets other columns or another key, so that the step can stay one transaction. After such a
+ * change, the mirror sends all rows of the table again. The step therefore skips the rows that come before a topic's last change.
+ *
+ * <p>If the records have keys, and the change only widens a type or renames the key, the table is altered in place. For any other change of columns or key, the
+ * new rows go to a staging table that then replaces the table; see {@link StagingTables}. Task's thread only.
  */
 final class AlteredSources {
     private static final class Change {
         final SinkRecord first;
         final @Nullable String newKey;
 
-        /** The table that a staging table replaces; null if it is altered in place. */
+        /** The table that a staging table will replace; null if the table is altered in place instead. */
         final Catalog.@Nullable Table replaced;
 
-        /** The reason to keep a copy of the table's former rows, which may have values that the new ones lack; null if there is none. */
+        /**
+         * The reason to keep a copy of the table's former rows, such as "its source has another type"; null if no copy is needed. The former rows may have
+         * values that the new rows lack.
+         */
         @Nullable
         String causeToArchive;
 
-        /** By partition, the offset of the topic's previous change. Records before it can't show this change, even if they have the same schema. */
+        /**
+         * By partition, the offset at which the topic's previous change begins. A record before that offset is older than both changes, even if it has the same
+         * schema as this change, as when a type goes from A to B and back to A.
+         */
         final Map<Integer, Long> earlierStarts = new HashMap<>();
 
-        /** By partition, the offset of the first record that shows this change. */
+        /** By partition, the offset of the first record that shows this change, by having the new schema or the header that announces the new key. */
         final Map<Integer, Long> starts = new HashMap<>();
 
-        /** The partitions with skipped rows. Each must also show the change, or those rows may have been the latest versions. */
+        /**
+         * The partitions in which the step has skipped the last record of some key. Each of them must also have a record that shows this change. Otherwise the
+         * partition's rows were not sent again, and the skipped record may have been the latest version of its row.
+         */
         final Set<Integer> awaited = new HashSet<>();
 
         final OffsetSet deletes = new OffsetSet();
@@ -75,7 +86,7 @@ final class AlteredSources {
     /** By topic, the last change that the step has met. */
     private final Map<String, Change> changes = new HashMap<>();
 
-    /** By topic, the record for which this step has renamed the table. */
+    /** By topic, the record that has made this step rename the topic's table. */
     private final Map<String, SinkRecord> renamed = new HashMap<>();
 
     private int followed;
@@ -94,7 +105,7 @@ final class AlteredSources {
         return changes.containsKey(topic);
     }
 
-    /** Returns how many of the step's restarts were for changes of its sources. */
+    /** Returns how many changes of source tables this step has followed. Each may have cost the step a restart. */
     int followed() {
         return followed;
     }
@@ -105,7 +116,10 @@ final class AlteredSources {
         followed = 0;
     }
 
-    /** Follows a source's change by altering or staging its table, for the step's next attempt. Returns false if the step must be written in parts. */
+    /**
+     * Adapts a table to the change of its source that a record shows: renames the table, alters it in place, or begins a staging table. The caller must then
+     * convert the step's records again. Returns false if the change can't be made within one step, so that the step must be split.
+     */
     boolean follow(AlterationException alteration, SinkRecord record) {
         String topic = record.originalTopic();
         if (alteration.kind() == AlterationException.Kind.RENAMES_TABLE) {
@@ -123,7 +137,10 @@ final class AlteredSources {
         return replace(record, keepsValues || database.isNew(topic) ? null : cause);
     }
 
-    /** Renames a table at once. If a second record asks for yet another name, the later of the two records begins a staging table. */
+    /**
+     * Renames a table at once, for the first record of its topic that asks for a new name. If a second record of the step asks for a renaming too, the rows
+     * from the later of the two records on go to a staging table. Returns false if that is not possible.
+     */
     private boolean rename(AlterationException alteration, SinkRecord record) {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
         if (first.equals(record)) {
@@ -137,9 +154,10 @@ final class AlteredSources {
     }
 
     /**
-     * Begins a staging table for the rows from {@code first} on. Returns false if the table can't be replaced that way.
+     * Begins a staging table for the rows from the record {@code first} on. Returns false if a staging table can't replace the record's table.
      *
-     * @param causeToArchive null if the new rows have all values of the former ones, or no reader has seen the former ones
+     * @param causeToArchive the reason to keep a copy of the table's former rows; null if no copy is needed, because the new rows have all the former values or
+     *     because no reader has seen the former rows
      */
     private boolean replace(SinkRecord first, @Nullable String causeToArchive) {
         Change earlier = changes.get(first.originalTopic());
@@ -188,7 +206,10 @@ final class AlteredSources {
                 : null;
     }
 
-    /** Returns whether to skip a record, since it comes before its topic's change. A table that is altered in place still gets the deletes. */
+    /**
+     * Returns whether to skip a record because it comes before the last change of its topic's source, or is one of the tombstones that announce a new key. If
+     * the table is altered in place, deletes are never skipped, since that table keeps its former rows.
+     */
     boolean absorbs(SinkRecord record) {
         Change change = changes.isEmpty() ? null : changes.get(record.originalTopic());
         if (change == null) {
@@ -211,7 +232,7 @@ final class AlteredSources {
                 || (showsChange && change.newKey != null);
     }
 
-    /** Notes a record that has made no row, although it is the step's last one for its key. See {@link #areComplete}. */
+    /** Notes that the step's last record for some key has made no row, so that {@link #areComplete} requires the record's partition to show the change. */
     void onUnwritten(SinkRecord record) {
         Change change = changes.get(record.originalTopic());
         if (change != null && (change.newKey != null || !KeylessRows.isDelete(record))) {
@@ -219,7 +240,11 @@ final class AlteredSources {
         }
     }
 
-    /** Returns whether the changed tables have got all rows again. Not so if compaction removed a change's first records, or other writers added rows. */
+    /**
+     * Returns whether the step has written all rows of the changed tables again. It has not if a partition with skipped rows never shows the change, as when
+     * compaction has removed the change's first records. Nor has it if a staging table lacks more of the former rows than the step has deleted, as when other
+     * writers have added rows to the table.
+     */
     boolean areComplete() {
         return changes.values().stream()
                 .allMatch(change -> change.starts.keySet().containsAll(change.awaited)

@@ -19,7 +19,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the records that can't be written to the worker, which makes dead letters of them. Fails the task if the worker tolerates no errors. */
+/**
+ * Reports bad records, which the sink can't write, to the worker. The worker turns them into dead letters. If the worker tolerates no errors, a bad record
+ * fails the task instead.
+ */
 public final class BadRecords {
 
     private static final Text OR_TOLERATE = Text.format(", or set {tolerance} to set such records aside");
@@ -46,7 +49,8 @@ public final class BadRecords {
     }
 
     /**
-     * Reports a bad record. If that would fail the task, and a later record can still replace this one, the task retries instead.
+     * Reports a bad record. If the worker tolerates no errors, the report would fail the task. In that case, if a later record from a mirror can still replace
+     * the bad one, the task retries instead, so that the user can correct the row in its source.
      *
      * @throws RetriableException while a mirror's row waits for its correction
      */

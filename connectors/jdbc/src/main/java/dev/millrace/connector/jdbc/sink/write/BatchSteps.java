@@ -23,20 +23,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one batch that the worker delivers outside any step: as one step if the database takes it, and else as a series of smaller ones.
+ * Writes one batch that the worker has delivered without a step. The batch becomes one step, that is one transaction, if the database accepts all its rows.
+ * Otherwise it becomes a series of smaller steps.
  *
  * <ul>
- *   <li>A batch with whole transactions of a source is first left to {@link StepAttempts}, which finds bad rows without any commit.
- *   <li>A step with a refused row is halved until that row is alone, and then it is a bad record.
- *   <li>If a foreign key refuses a step, its rows join the {@link WaitingRows}.
- *   <li>A step ends before a record that needs its table altered.
+ *   <li>A batch that holds whole transactions of a source goes to {@link StepAttempts} first, which can find bad rows without committing a part of the batch.
+ *   <li>If the database refuses a row, the step is halved again and again until that row is alone. The row's record is then a bad record.
+ *   <li>If a foreign key refuses a row, the rows of that step join the {@link WaitingRows}, and are tried again later.
+ *   <li>If a record needs its table altered, the step ends before that record.
  * </ul>
  *
  * Task's thread only.
  */
 final class BatchSteps {
 
-    /** The first rows of a batch have begun to wait, and the memory for waiting rows may not hold the rest. */
+    /** Ends an attempt when only the first rows of a step have joined the waiting rows, because the memory for waiting rows may not hold the others. */
     private static final class CrowdedException extends RuntimeException {
         private CrowdedException() {
             super("many rows wait", null, false, false);
@@ -93,7 +94,10 @@ final class BatchSteps {
         parts.badRecords().endBatch();
     }
 
-    /** Writes each partition's records up to the first one that needs its table altered. Then makes one of those alterations. */
+    /**
+     * Writes each partition's records, up to its first record that needs a table altered. If there are such records, it then alters the table for the first of
+     * them, and throws {@link TablesChangedException} so that the caller goes on with the remaining records.
+     */
     private void attempt(List<SinkRecord> records) {
         boolean isWhole = records.stream().anyMatch(parts.rows()::isOfTransaction);
         List<Item> items = new ArrayList<>(records.size());
@@ -170,7 +174,10 @@ final class BatchSteps {
         }
     }
 
-    /** Commits a step that writes the rows that need not wait, and moves the offsets past all items. Returns null unless a row is refused. */
+    /**
+     * Commits one step for these items: it writes the rows that need not wait, and moves the stored offsets past all items. The other rows then join the
+     * waiting rows. Returns the refusal if the database refuses a row; else null.
+     */
     private @Nullable Refusal commit(List<Item> items, boolean allWait) {
         List<Item> now = new ArrayList<>(items.size());
         List<Item> later = new ArrayList<>();

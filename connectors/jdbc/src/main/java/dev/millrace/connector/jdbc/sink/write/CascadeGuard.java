@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Keeps a mirror's deletes from cascading to child rows that its source still has. Task's thread only. */
+/** Keeps a mirror's deletes from cascading, by foreign keys of the target, to child rows that the mirror's source still has. Task's thread only. */
 final class CascadeGuard {
 
     private final Database database;
@@ -35,7 +35,9 @@ final class CascadeGuard {
     }
 
     /**
-     * Makes the task retry if a delete would cascade. Without a key to upsert by, an update arrives as a delete and an insert, so the children must stay.
+     * Makes the task show a problem and retry if a delete would cascade to child rows, and rows are also written to its table or to a child table. This is for
+     * tables that the sink does not upsert by a key of the source. There, an update arrives as a delete and an insert, so the delete may be half of an update
+     * that must keep the children.
      *
      * @param isWritten whether a table gets rows together with this delete
      */
@@ -53,7 +55,7 @@ final class CascadeGuard {
         }
     }
 
-    /** Returns whether a mirror's items have a delete that may cascade, so that {@link #checkPart} must see them. */
+    /** Returns whether the items include a delete that may cascade in a mirrored table. Such items must go through {@link #checkPart}. */
     boolean needsCheck(List<Item> items) {
         return Item.rows(items).stream()
                 .anyMatch(row -> net.isMirrored(row.target().table()) && mayCascade(row));
@@ -64,7 +66,11 @@ final class CascadeGuard {
                 && net.hasCascade(row.target().table());
     }
 
-    /** Checks for cascading deletes among rows that may be only a part of a transaction. A later part may insert the row again, or move its children. */
+    /**
+     * Checks the deletes among rows that may be only a part of a source's transaction. A cascade is risky there, since a later part may insert the deleted row
+     * again, or give its children another parent. A delete that may be half of an update goes to {@link #requireNoCascade}. Any other delete that cascades only
+     * causes a warning, once for each task.
+     */
     void checkPart(List<Item> items) {
         List<SinkRow> rows = Item.rows(items);
         Set<TableName> written = rows.stream()

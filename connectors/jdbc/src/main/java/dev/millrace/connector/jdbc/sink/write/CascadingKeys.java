@@ -28,7 +28,7 @@ public record CascadingKeys(Database database, List<ForeignKey> keys) {
                         .toList());
     }
 
-    /** Returns the target with the further columns that these foreign keys refer to. */
+    /** Returns a copy of the target that also has the columns that these foreign keys refer to. */
     public Target widen(Target target) {
         Stream<TableColumn> referred = target.definition().columns().values().stream()
                 .filter(column ->

@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the rows of a query without a key for a table whose key the user has declared. The query sends an update as a delete and an insert, and does not know
- * that the key must be unique. One thread at a time.
+ * Prepares rows for a table whose key the user has declared, while the query that produces the rows has no key. Such a query sends an update as a delete and an
+ * insert, and this class merges the two. The query may also produce two rows with the same declared key, and this class warns of that. One thread at a time.
  */
 final class DeclaredKeys {
 
@@ -31,7 +31,10 @@ final class DeclaredKeys {
         this.terms = terms;
     }
 
-    /** Drops the changes before each key's last upsert. A delete among them would cascade, and lose the columns that the query does not fill. */
+    /**
+     * Returns the rows without the changes that a later upsert of the same declared key overwrites. So a delete and an insert of one key become a single
+     * upsert. If the delete ran, it could cascade to child rows, and the row would lose the values in columns that the query does not fill.
+     */
     List<SinkRow> mergeUpdates(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         Map<TableName, Map<@Nullable Key, List<SinkRow>>> changes = new HashMap<>();
         for (SinkRow row : rows) {

@@ -12,14 +12,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds data that the sink has not written, and that would be lost with a table's rows: child rows, or values in further columns. */
+/**
+ * Finds data of other writers that would be lost if the sink deleted a table's rows: child rows that refer to the table, or values in columns that the sink
+ * does not fill.
+ */
 public record ForeignValues(Database database, TableName table) {
 
-    /** Matches a default that is a literal, such as {@code 0} or {@code 'a'::text}. A column with any other default, such as a time, has no user's data. */
+    /**
+     * Matches a column default that is a literal, such as {@code 0} or {@code 'a'::text}. A stored value that differs from a literal default counts as another
+     * writer's data. Values can't be compared with any other default, such as the current time, so such a column counts as having no data of others.
+     */
     private static final Pattern CONSTANT =
             Pattern.compile("(?i)(-?[\\d.]+|true|false|null|[\\w &]*('[^']*')+)(::[\\w .,\"()\\[\\]]+)?");
 
-    /** Describes the first such data for a message, if there is any. {@code columns} are those that the sink does not fill. */
+    /**
+     * Returns a description of the first data of other writers that it finds, for use in a message; empty if there is none.
+     *
+     * @param columns the table's columns that the sink does not fill
+     */
     public Optional<String> find(List<TableColumn> columns) {
         for (ForeignKey key : new ForeignKeys(database).of(table)) {
             if (key.parent().equals(table)

@@ -12,7 +12,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** A step that the sink makes of a single batch. All its records are in memory, so it can start over without the worker's help. */
 final class HeldStep implements SinkStep {
 
-    /** Each attempt writes the whole batch, and may find just one more bad version of a row. After so many, the step is split. */
+    /**
+     * The most restarts before the step is split into smaller ones. Each attempt writes the whole batch again, and may find only one more bad version of a row,
+     * so restarts without a limit could take very long.
+     */
     private static final int RESTARTS_MAX = 10;
 
     /** The offset of the last record of each key. */
@@ -21,7 +24,10 @@ final class HeldStep implements SinkStep {
     private int restarts;
     private boolean isSplit;
 
-    /** Notes the last offset of each key before an attempt. A bad record has no row, and so supersedes no other. */
+    /**
+     * Notes the offset of each key's last record before an attempt, for {@link #isSuperseded}. The first attempt skips no records, and needs no offsets. Items
+     * without a row don't count, so that a bad record does not supersede an earlier good one.
+     */
     void hold(List<Item> items) {
         lastOffsets.clear();
         if (restarts > 0) {

@@ -23,8 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes temporary versions of a row that get past a constraint, as when two rows swap a unique value. The final row follows in the same transaction. The database
- * may refuse any temporary version.
+ * Makes interim rows: temporary versions of a row that get it past a constraint. For example, when two rows swap a unique value, one of them first gets null or
+ * an unused value. The final version follows in the same transaction. The database may refuse an interim row too, so a {@link Choice} can have alternatives.
  */
 final class InterimRows {
     /** A temporary change, and the alternatives to try if the database refuses it. */
@@ -46,7 +46,10 @@ final class InterimRows {
         this.keys = keys;
     }
 
-    /** Returns the change that leaves a row with null in its foreign keys, where they allow it. */
+    /**
+     * Returns a change that sets a row's nullable foreign key columns to null, so that the row refers to no parent. The list is empty if there is no such
+     * change.
+     */
     List<Choice> withoutParents(SinkRow row) {
         Target target = row.target();
         boolean deletes = row.action() == SinkRow.Action.DELETE;
@@ -60,7 +63,8 @@ final class InterimRows {
     }
 
     /**
-     * Returns the changes that free a stored row's unique values for other rows. That is a delete if the coming upsert restores all of the row.
+     * Returns the changes that take a stored row's unique values away, so that other rows can have these values. The change is a delete if the row's upsert
+     * will restore all its columns, and no foreign key refers to its table. Otherwise each indexed column that may change is updated to a temporary value.
      *
      * @param inAnyColumn whether to change the columns without an index too
      */
@@ -88,7 +92,10 @@ final class InterimRows {
         return updates;
     }
 
-    /** Tries null, an unused value, and a number of the other sign, in this order: a check or NULLS NOT DISTINCT may refuse some. */
+    /**
+     * Returns an update that takes a row's value out of one column, with its alternatives. The values to try are, in this order: null, an unused value, and for
+     * a whole number that value with the other sign. There are several, since a CHECK constraint or a NULLS NOT DISTINCT index may refuse some.
+     */
     private List<Choice> freeing(SinkRow row, TableColumn column) {
         Object unused = unusedValue(column);
         List<Choice> choices = List.of();
@@ -141,10 +148,11 @@ final class InterimRows {
         long number = ++unusedValues;
         if (type.kind() == ColumnType.Kind.WHOLE_NUMBER) {
             long max = Long.MAX_VALUE >> Math.max(0, Long.SIZE - type.size());
-            // A high number would advance an auto-increment, so such a column gets a negative one first.
+            // A column with a default or in the primary key may be an auto-increment column, whose counter a high
+            // number would advance. So such a column gets a negative number, and any other column a high one.
             return column.hasDefault() || column.primaryKey() ? number - max / 2 : max - number;
         }
-        // MySQL's TIMESTAMP begins in 1970.
+        // The unused timestamps begin just after the start of 1970, since MySQL's TIMESTAMP has no earlier values.
         LocalDateTime moment = LocalDate.EPOCH.atStartOfDay().plusDays(2).plusSeconds(number);
         return switch (type.kind()) {
             case TEXT, PADDED_TEXT -> "~" + Long.toString(number, Character.MAX_RADIX);

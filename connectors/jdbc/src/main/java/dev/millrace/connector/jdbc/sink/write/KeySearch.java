@@ -33,7 +33,7 @@ final class KeySearch {
     private final String table;
     private final StringJoiner where = new StringJoiner(" AND ", " WHERE ", "");
 
-    /** The column of each parameter of the condition. */
+    /** For each parameter of the WHERE clause, the index of the target's column that gives its value. */
     private final List<Integer> parameters = new ArrayList<>();
 
     private KeySearch(ValueStatements statements, Target target) {
@@ -43,14 +43,17 @@ final class KeySearch {
         this.table = dialect.quote(target.table());
     }
 
-    /** Compares the key as the table's unique key does. */
+    /** Returns a search that compares the key with a plain {@code =}, as the table's unique key does. So 'a' finds 'A' if the column ignores case. */
     static KeySearch byUniqueKey(ValueStatements statements, Target target) {
         var search = new KeySearch(statements, target);
         target.identity().forEach(name -> search.add(search.dialect.quote(name) + " = ?", target.indexOf(name)));
         return search;
     }
 
-    /** Returns a search that compares the key exactly. It serves rows whose keys have nulls in the same columns as {@code first}. */
+    /**
+     * Returns a search that compares the key exactly. A null in the key needs another condition than a value does, so the search fits only the rows whose keys
+     * have nulls in the same columns as the key of {@code first}.
+     */
     static KeySearch byKey(ValueStatements statements, SinkRow first) {
         var search = new KeySearch(statements, first.target());
         for (String column : first.target().identity()) {
@@ -63,7 +66,9 @@ final class KeySearch {
         return search;
     }
 
-    /** Deletes a row by all its values, or one of several equal rows. Returns whether the table had it. */
+    /**
+     * Deletes the stored row that has all values of this row. If several stored rows are equal, it deletes one of them. Returns whether it has deleted a row.
+     */
     static boolean deleteByValues(ValueStatements statements, SinkRow row) throws SQLException {
         var search = new KeySearch(statements, row.target());
         IntStream.range(0, row.values().length).forEach(i -> search.addValue(i, row.values()[i] == null));
@@ -76,7 +81,7 @@ final class KeySearch {
         return (row.equalRows() == 0 || statements.meetsRow(surplus, values)) && statements.meetsRow(delete, values);
     }
 
-    /** Sends rows with the action {@code RESPELL} or {@code DELETE_AS_SPELLED}. Their keys must have the same nulls; see {@link #byNulls}. */
+    /** Sends rows with the action {@code RESPELL} or {@code DELETE_AS_SPELLED}. All their keys must have nulls in the same columns; see {@link #byNulls}. */
     static void sendBySpelling(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         KeySearch search = first.isSearched() ? byKey(statements, first) : byUniqueKey(statements, first.target());
@@ -160,7 +165,10 @@ final class KeySearch {
         send("DELETE FROM " + table, IntStream.empty(), rows);
     }
 
-    /** Updates the columns outside the key. Drivers differ in what they count as updated, so only {@link #find} tells of missing rows. */
+    /**
+     * Updates the columns outside the key. It does not report rows that the table lacks, since drivers differ in what they count as updated. Use {@link #find}
+     * for that.
+     */
     void update(List<SinkRow> rows) throws SQLException {
         List<String> key = target.identity();
         List<String> others = Dialect.names(target.columns().stream()

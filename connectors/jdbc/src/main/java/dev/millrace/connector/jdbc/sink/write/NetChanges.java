@@ -22,8 +22,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces the rows of a mirror or a query in one transaction to the last change of each key, in an order that foreign keys allow. No reader sees the
- * states in between, and a table needs two statements however its deletes and upserts alternate.
+ * Reduces the changes that one transaction writes for a mirror or a query to the last change of each key, and puts them in an order that foreign keys allow.
+ * That is safe, since no reader sees the states within a transaction. It is also faster: a table needs only one statement for its deletes and one for its
+ * upserts, however often the two alternate in the topic.
  */
 final class NetChanges {
 
@@ -38,7 +39,7 @@ final class NetChanges {
         this.foreignKeys = foreignKeys;
     }
 
-    /** Marks a table whose changes are reduced. It reads the table's foreign keys now, so that {@link #of} needs no database. */
+    /** Marks a table as one whose changes {@link #of} reduces. The table's foreign keys are read now, so that {@link #of} need not query the database. */
     void addMirrored(TableName table) {
         if (!table.equals(lastAdded) && !mirrored.contains(table)) {
             hasDeferrableKeys |= foreignKeys.of(table).stream().anyMatch(ForeignKey::deferrable);
@@ -124,7 +125,11 @@ final class NetChanges {
         return rows -> isMirrored && replaceEachOther(rows) ? SinkRow.lastOfEachKey(rows) : rows;
     }
 
-    /** Adds the changes of a parent table. Its deletes go last, as they could cascade to children that stay, unless an insert of the same key follows. */
+    /**
+     * Adds the changes of a table that foreign keys refer to. Its writes go to {@code net}. Its deletes go to {@code lateDeletes}, which run after the rows of
+     * all tables, since an earlier delete could cascade to children that are about to get another parent. A delete that is followed by a write of the same key
+     * is an exception: it keeps its place before an insert, and is dropped before any other write.
+     */
     private static void addOfParent(List<SinkRow> changes, List<SinkRow> net, List<SinkRow> lateDeletes) {
         List<String> identity = changes.get(0).target().identity();
         Map<@Nullable Key, SinkRow.Action> nextWrites = new HashMap<>();
@@ -147,8 +152,13 @@ final class NetChanges {
     }
 
     /**
-     * Keeps the late delete of 'a' from taking the new row 'A' and its children, in a table that takes those keys for equal. The stored key
-     * gets the spelling of each write, and a delete finds only its own spelling.
+     * Returns the rows in a form that is safe in a table that treats different spellings of a key as equal, such as 'a' and 'A'. Suppose that the source
+     * deletes 'a' and inserts 'A', and that the sink runs the delete last. A plain delete of 'a' would then remove the new row 'A' and its children.
+     *
+     * <p>So each write is followed by a {@code RESPELL}, which gives the stored key the spelling of that write. Each delete becomes a
+     * {@code DELETE_AS_SPELLED}, which finds only a key with exactly its own spelling.
+     *
+     * @param isAtRisk whether a row needs this treatment
      */
     static List<SinkRow> bySpelling(Collection<SinkRow> rows, Predicate<SinkRow> isAtRisk) {
         List<SinkRow> sent = new ArrayList<>();
@@ -169,7 +179,10 @@ final class NetChanges {
         return sent;
     }
 
-    /** Returns whether only the last row of each key counts: all are upserts of the same columns, or deletes by the same key. False without rows. */
+    /**
+     * Returns whether it is enough to write the last row of each key. That is so if each row is an upsert or a delete, all upserts have the same columns, and
+     * all rows have the same key columns, with values that Java can compare. Returns false for an empty list.
+     */
     @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
     private static boolean replaceEachOther(List<SinkRow> rows) {
         Target upserted = null;

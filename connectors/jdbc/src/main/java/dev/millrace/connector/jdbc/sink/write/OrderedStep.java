@@ -31,15 +31,23 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a step in an order that the target's constraints allow, after a first attempt has failed. It goes over the step's rows in rounds. The first round only
- * prepares the tables. The others skip superseded rows, and write by rank: deletes in tables without children, then upserts with parents first, then the deletes
- * of parents. A row that a key refuses is tried again after its {@link InterimRows}. For each round, the worker delivers the remaining records again, until they
- * fit into the memory. Task's thread only.
+ * Writes a step in an order that the target's constraints allow. {@link StepAttempts} uses it for each attempt after the first.
+ *
+ * <p>It goes over the step's rows in rounds. The first round only prepares the tables. The later rounds skip superseded rows, which are those that a later
+ * record with the same key replaces. They write the other rows in groups that are called ranks, in this order: the deletes in tables that no foreign key refers
+ * to; then the upserts, in parent tables before child tables; then the deletes in parent tables. If a unique or foreign key refuses a row, its
+ * {@link InterimRows} are written, and a later round tries the row again.
+ *
+ * <p>If the step's records fit into the memory, all rounds work on them there. Otherwise the worker delivers the remaining records again for each round. Task's
+ * thread only.
  */
 final class OrderedStep {
     private static final int NO_RANK = Integer.MAX_VALUE;
 
-    /** The most rounds without progress. A row may be refused twice before interim rows have made room for it. */
+    /**
+     * The most rounds in a row without progress, after which the refused rows of a rank are no longer waited for. One such round is not enough, since a row may
+     * be refused twice before interim rows have made room for it.
+     */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
     private static final int RESPELLINGS_MAX = 50_000;
@@ -75,7 +83,10 @@ final class OrderedStep {
     /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
     private final boolean replacesByKey;
 
-    /** The tables in which an upsert has fewer columns than an earlier upsert, so that both must be applied. Their rows keep their order too, except for the deletes of parents. */
+    /**
+     * The tables in which an upsert lacks some columns of the upsert before it. The later upsert does not overwrite the whole row, so superseded rows can't be
+     * skipped in these tables. Their rows are all written in their original order, except that the deletes in a parent table still go last.
+     */
     private final Set<TableName> withPartialRows = new HashSet<>();
 
     private final Map<TableName, Target> lastTargets = new HashMap<>();
@@ -83,7 +94,10 @@ final class OrderedStep {
     private final Set<TableName> withDuplicates = new HashSet<>();
     private final Set<TableName> withLateDeletes = new HashSet<>();
 
-    /** Maps a stored key 'a' to the update to 'A', where the table ignores case and has refused the new row 'A'. It applies only if the step deletes 'a'. */
+    /**
+     * The updates that change the spelling of a stored key, by that stored key. For example, a table that ignores case has the key 'a', and has refused the new
+     * row 'A'. The entry for 'a' is then an update of the key to 'A'. {@link #makeRoom} runs the update only if the step also deletes 'a'.
+     */
     private final Map<StoredKey, SinkRow> respellings = new HashMap<>();
 
     private Remainder before = new Remainder();
@@ -93,7 +107,10 @@ final class OrderedStep {
     private int futileRounds;
     private int buffersOfPass;
 
-    /** Whether this attempt has made changes that rely on every row being written. If it also sets a row aside, the step starts over without that row. */
+    /**
+     * Whether this attempt has done something that is correct only if all its rows get written, such as writing an interim row. If the attempt also sets a row
+     * aside as bad, the step starts over without that row.
+     */
     private boolean needsAllRows;
 
     private boolean hasSetAside;
@@ -107,7 +124,8 @@ final class OrderedStep {
         this.parts = parts;
         this.interim = new InterimRows(parts.database().catalog(), parts.net());
         this.replacesByKey = rules.primaryKey().usesRecordKey() && rules.action() == SinkRow.Action.UPSERT;
-        // Without a position, the last good version of a row counts. A bad one may have superseded it in this attempt.
+        // In a step that does not end at a position, the table must get the last good version of each row. This attempt
+        // may skip that version in favor of a later one that proves bad, and must then start over.
         this.needsAllRows = !owner.isAtPosition();
         parts.net().forget();
     }
@@ -131,7 +149,11 @@ final class OrderedStep {
         }
     }
 
-    /** Alters a table and throws, or splits the step. Only a step that ends at a position has all the rows that a source resends after such a change. */
+    /**
+     * Handles a record that needs its table altered, and always throws. If the step ends at a position, and the table can be adapted within it, the records are
+     * then converted again. Otherwise the step is split. The position matters because a source sends all rows again after such a change, and only a step that
+     * ends at a position is sure to have them all.
+     */
     private void follow(AlterationException alteration) {
         boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(alteration);
         parts.rows().forget();
@@ -154,7 +176,10 @@ final class OrderedStep {
         return replacesByKey && (!withPartialRows.contains(row.target().table()) || isLateDelete(row));
     }
 
-    /** Returns whether to skip a bad or superseded record. A delete by values is never superseded: a later record with its id may be another row. */
+    /**
+     * Returns whether to skip a record because it is bad or superseded. The delete of a row without a key, which carries the row's values in a header, never
+     * counts as superseded: a later record with the same record key may stand for a different row.
+     */
     private boolean isLeftOut(SinkRecord record) {
         return parts.badRecords().isLeftOut(record)
                 || (replacesByKey
@@ -233,7 +258,7 @@ final class OrderedStep {
         return remaining;
     }
 
-    /** Frees the keys and unique values of parent rows that will be deleted in a later round, since refused rows may need them now. */
+    /** Frees the keys and unique values of the parent rows that a later round will delete, since rows that were refused may need these values now. */
     private void makeRoom(List<SinkRow> deletes) {
         List<Choice> choices = new ArrayList<>();
         for (SinkRow row : deletes) {
@@ -249,7 +274,8 @@ final class OrderedStep {
                 choice.row().target().table() + " " + choice.row().target().names()));
         writeInterim(choices);
         if (isLastTry() && !withDuplicates.isEmpty()) {
-            // A value that a foreign key refers to can't be changed, so delete its row early if it has no children.
+            // An interim row can't free a value that a foreign key refers to. So, as a last resort, run these deletes
+            // now, except for those that would cascade to other rows.
             for (SinkRow row : deletes) {
                 if (!parts.cascades().reachesOtherRows(row)) {
                     needsAllRows |= attempt(bySpelling(List.of(row))) == null;
@@ -258,7 +284,10 @@ final class OrderedStep {
         }
     }
 
-    /** Returns whether a cascading delete must wait. A refused upsert may be about to take over the deleted row's unique value, and its children with it. */
+    /**
+     * Returns whether a delete must be put off because it would cascade to child rows, and the last round has had refused upserts. One of those upserts may be
+     * about to take over the unique value that the children refer to, and the children must then stay.
+     */
     private boolean cascadesTooEarly(SinkRow row) {
         return before.hasRefusedUpserts
                 && isKeyedDelete(row)
@@ -271,7 +300,10 @@ final class OrderedStep {
         }
     }
 
-    /** Returns the rows to write, sorted by rank and table. Records with different record keys may address one row; its last upsert wins. */
+    /**
+     * Returns the rows to write, sorted by rank and table. Records with different record keys may have the same key in the table. The last upsert of such a key
+     * replaces the changes before it.
+     */
     private List<Change> changesOf(List<Item> items) {
         Deque<Change> changes = new ArrayDeque<>();
         Set<List<@Nullable Object>> upserted = new HashSet<>();
@@ -338,7 +370,8 @@ final class OrderedStep {
                 ? null
                 : attempt(bySpelling(changes.stream().map(Change::row).toList()));
         if (refusal == null) {
-            // Keep these upserts for a later round: a delete with another record key may yet remove their row.
+            // These upserts are written, but write them again in a later round. Their table has deletes still to come,
+            // and one of those may remove the same row, if it has another record key but the same key in the table.
             changes.stream()
                     .filter(change -> change.row.action() == SinkRow.Action.UPSERT
                             && before.parentsWithDeletes.contains(
@@ -361,7 +394,11 @@ final class OrderedStep {
         }
     }
 
-    /** Writes rows under a savepoint. Without savepoints, a refusal ends the transaction, and trial transactions then find the other refused rows. */
+    /**
+     * Writes rows in the step's transaction, under a savepoint, and returns the refusal or null. In a database without savepoints, a refusal ends that
+     * transaction. Later calls then write their rows in trial transactions, which are rolled back, and only serve to find the other rows that the database
+     * refuses.
+     */
     private @Nullable Refusal attempt(List<SinkRow> rows) {
         LongTransaction transaction = writer.transaction();
         Transactions.Scope scope =
@@ -379,7 +416,8 @@ final class OrderedStep {
             return false;
         }
         if (!owner.isAtPosition() && (refusal.byForeignKey() || !replacesByKey || futileRounds >= FUTILE_ROUNDS_MAX)) {
-            // Split the step: later batches may bring the parent, and small steps keep the source's order.
+            // Split the step. A missing parent may come in a later batch, and rows can wait for it only in a split
+            // step. A duplicate may go away too, since the smaller steps write the rows in the source's order.
             if (!refusal.byForeignKey()) {
                 parts.rows().suspendConstraints(row, refusal);
             }
@@ -408,7 +446,10 @@ final class OrderedStep {
         return true;
     }
 
-    /** Returns whether the table has the row's key in another spelling, and notes that for {@link #makeRoom}. */
+    /**
+     * Returns whether the table has a refused row's key in another spelling, such as 'a' for 'A'. If so, it adds an update of the stored key to
+     * {@link #respellings}, for {@link #makeRoom}.
+     */
     private boolean awaitsRespelling(SinkRow row) {
         TableName table = row.target().table();
         if (!withLateDeletes.contains(table) || row.isSearched() || row.spelledKeys().length == 0) {
@@ -427,7 +468,11 @@ final class OrderedStep {
         return differs;
     }
 
-    /** Returns whether a missing parent makes the whole step retry without limit. That is so if no other topic or sink could bring the parent. */
+    /**
+     * Returns whether a row with a missing parent makes the whole step retry without limit, until the user corrects the source or the table. That is so if the
+     * worker tolerates no bad records, and the parent can't come from elsewhere: all of the task's topics have positions, and this sink writes all tables that
+     * foreign keys link to the step's tables.
+     */
     boolean awaitsParents() {
         boolean writesAllTables = tables.stream()
                 .flatMap(table -> parts.net().keysOf(table).stream())
@@ -436,7 +481,10 @@ final class OrderedStep {
         return parts.badRecords().failTheTask() && !step.hasPlainInput() && writesAllTables;
     }
 
-    /** Returns whether this is a rank's last try. It frees all columns, since the catalog does not name those of an index such as {@code lower(mail)}. */
+    /**
+     * Returns whether this round is the last try for the refused rows of the present rank. In that try, interim rows change every column that they may, not
+     * only the indexed ones, since the catalog does not name the columns of an index on an expression such as {@code lower(mail)}.
+     */
     private boolean isLastTry() {
         return futileRounds == FUTILE_ROUNDS_MAX - 1;
     }

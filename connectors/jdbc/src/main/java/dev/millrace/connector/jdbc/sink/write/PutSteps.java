@@ -18,25 +18,26 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes steps of the batches that the worker delivers outside any step: all batches on Kafka's worker, and on Millrace's those of topics without positions.
+ * Writes the batches that the worker delivers without a step, and groups them into steps, that is transactions, of its own. On Kafka's worker, these are all
+ * batches. On Millrace's worker, they are the batches of topics without positions.
  *
- * <p>Under load, several batches are one step, and the next step is gathered while the database commits. If such a step fails, its batches and
- * the later ones are kept. {@link #finish} then writes each of them by itself, through {@link BatchSteps}. Nothing else may write rows or reload
- * offsets before that. Task's thread only.
+ * <p>Under load, several batches make one step, and the next step is gathered while the database commits the previous one. If such a step fails, this class
+ * keeps its batches and the later ones. {@link #finish} then writes them one by one, through {@link BatchSteps}. Until {@link #finish} has returned, no other
+ * code may write rows or reload offsets. Task's thread only.
  */
 public final class PutSteps {
 
     /** Two batches of at least this size in a row count as load, and begin a step of several batches. */
     public static final int LOAD_RECORDS = 250;
 
-    /** The longest time to gather one step. It is long enough for tasks that share a core to fill their steps too. */
+    /** The longest time for gathering the batches of one step. It is long enough to fill a step even for a task that shares its CPU core with other tasks. */
     private static final long GATHER_MS_MAX = 500;
 
     private final SinkParts parts;
     private final StepWriter writer;
     private final StepAttempts attempts;
 
-    /** The batches that are not committed: those of the step in the database, and then the gathered ones. */
+    /** The batches that are not committed yet, in order: first those of the step that the database is working on, then those gathered for the next step. */
     private final List<List<SinkRecord>> batches = new ArrayList<>();
 
     private long gatheredSinceMs;
@@ -72,7 +73,10 @@ public final class PutSteps {
         return true;
     }
 
-    /** Converts a batch to rows. Returns null if a record needs special care or fails; {@link BatchSteps} then meets and handles the same case. */
+    /**
+     * Converts a batch to rows. Returns null if the batch can't simply be gathered, as when a record is bad or needs its table altered. The batch then goes to
+     * {@link BatchSteps}, which runs into the same problem and handles it.
+     */
     private @Nullable WriteBuffer bufferOf(List<SinkRecord> batch) {
         try {
             WriteBuffer rows =
@@ -109,8 +113,9 @@ public final class PutSteps {
         } catch (GivenUpException | JdbiException e) {
             outage = e instanceof JdbiException failure ? failure : null;
         } finally {
-            if (hasFailed) { // Also after an unexpected exception, since a later step would move the offsets past the
-                // failed one.
+            // Roll back after an unexpected exception too. Otherwise a later step would move the stored offsets past
+            // the records of the failed step.
+            if (hasFailed) {
                 writer.rollBack();
             }
         }

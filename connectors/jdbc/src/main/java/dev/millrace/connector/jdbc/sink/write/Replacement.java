@@ -30,8 +30,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes {@link RowsToReplace} in the step that brings their topics' new rows, in the same transaction and before the new rows are written. A table that needs
- * other columns or another key is filled as one of the {@link StagingTables} instead. Task's thread only.
+ * Replaces the old rows of a topic that a reload or a recompute has started again. The old rows are listed in {@link RowsToReplace}. This class deletes them in
+ * the step that brings the topic's new rows, before those are written, so readers see either the old rows or the new ones.
+ *
+ * <p>If the new rows need other columns or another key, they go to a staging table that then replaces the table; see {@link StagingTables}. Task's thread only.
  */
 public final class Replacement {
     private final Database database;
@@ -44,18 +46,21 @@ public final class Replacement {
 
     private Map<String, RowsToReplace.Header> toReplace = Map.of();
 
-    /** The topics that the present step has had rows of. */
+    /** The topics of which the present step has had rows, and the topics whose old rows share a table with those rows. */
     private final Set<String> seen = new HashSet<>();
 
-    /** The topics whose old rows this step deletes, and those among them whose rows the present attempt has yet to delete. */
+    /** The topics whose old rows this step deletes. {@link #undeleted} has those of them whose old rows the present attempt has not deleted yet. */
     private final Set<String> due = new HashSet<>();
 
     private final Set<String> undeleted = new HashSet<>();
 
-    /** Caches {@link RowsToReplace#countIfAll} by topic and table, so the counts are from before this step has widened any column. */
+    /**
+     * The results of {@link RowsToReplace#countIfAll} by topic and table. That method recognizes old rows by the hashes of their values, so the step keeps the
+     * first result, from before it has widened any column.
+     */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 
-    /** The first row of each staging table. */
+    /** For each staging table, the first record that goes to it. {@link #afterCommit} needs these records. */
     private final List<SinkRecord> firstRows = new ArrayList<>();
 
     /** @param store null if the sink has no table of offsets that can list rows to replace */
@@ -89,7 +94,10 @@ public final class Replacement {
         }
     }
 
-    /** Asks the worker to deliver the replaced topics in one step. If the worker can't, their old rows are deleted at once. */
+    /**
+     * Asks the worker to deliver the first records of each topic that has rows to replace in one step. If the worker can't do that, the old rows are deleted
+     * now.
+     */
     public void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
         if (!worker.replace(topics)) {
@@ -131,7 +139,10 @@ public final class Replacement {
         stagingTables.complete(transaction);
     }
 
-    /** Finishes the step's table swaps. It then prepares a row for each swapped table, since that creates the index for its key. */
+    /**
+     * Finishes the swaps of the committed step's staging tables. It then prepares each swapped table as if for its first record, since preparing a table
+     * creates the index for its key.
+     */
     void afterCommit() {
         List<SinkRecord> examples = List.copyOf(firstRows);
         reload();
@@ -145,7 +156,10 @@ public final class Replacement {
         }
     }
 
-    /** Returns whether to skip a record, such as a tombstone before a replaced topic's first row. At that first row, the old rows become due for deletion. */
+    /**
+     * Returns whether to skip a record. In a topic that has rows to replace, the tombstones before the first new row are skipped. So are the records that
+     * {@link AlteredSources} skips. At a topic's first new row, this method also marks the topic's old rows for deletion.
+     */
     boolean absorbs(SinkRecord record, boolean isAtPosition) throws RowException {
         String topic = record.originalTopic();
         if (toReplace.isEmpty()
@@ -160,7 +174,8 @@ public final class Replacement {
         if (table != null && due.contains(topic)) {
             chooseWay(record, table);
         }
-        // Another topic's old rows in this table may have the keys of the new rows, so they must go now too.
+        // Mark this topic's old rows for deletion, and also those of other topics in the same table, since they may
+        // have the same keys as the new rows.
         Map.copyOf(toReplace).forEach((old, header) -> {
             if (old.equals(topic) || (table != null && header.tables().contains(table.name()))) {
                 makeDue(old, isAtPosition);
@@ -221,7 +236,10 @@ public final class Replacement {
                 Term.table(topic));
     }
 
-    /** Deletes the old rows of the topics that have had new rows in this step. At the end of the step, deletes all that are due. */
+    /**
+     * Deletes the old rows that are marked for deletion, for the topics that have had new rows in this step. At the end of the step, it also deletes the marked
+     * rows of the topics that have had none.
+     */
     void deleteDue(LongTransaction transaction, boolean isEndOfStep) {
         for (String topic : undeleted.isEmpty() ? List.<String>of() : List.copyOf(undeleted)) {
             if (isEndOfStep || seen.contains(topic)) {

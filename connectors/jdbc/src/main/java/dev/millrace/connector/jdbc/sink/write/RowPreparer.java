@@ -35,7 +35,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rows of records, and creates or changes their tables as the rows need it. It writes no row. Task's thread only. */
+/** Converts records to rows, and creates or alters the tables so that the rows fit. It writes no row. Task's thread only. */
 public final class RowPreparer {
 
     /** A table has changed, so the rows that were made before must be made again. */
@@ -78,9 +78,9 @@ public final class RowPreparer {
     }
 
     /**
-     * Returns the rows of records that all fit their tables. Columnar records are converted at once where that is possible.
+     * Converts records to rows, and throws unless all of them fit their tables. A block of columnar records is converted as a whole where that is possible.
      *
-     * @param isAtPosition whether the records' step ends at a position, and so has all rows of a table that its source sends again
+     * @param isAtPosition whether the records' step ends at a position. If a source sends all rows of a table again, such a step has all of them
      * @throws RowException for the first record that makes no row
      * @throws AlterationException for the first record that needs its table altered
      */
@@ -224,7 +224,10 @@ public final class RowPreparer {
         return tables.isMirrored(record) || isDeleteOfRefusedRow(record, false);
     }
 
-    /** Returns whether a record is a delete that may be dropped if its values don't fit the table. The table must then have refused that row before. */
+    /**
+     * Returns whether a record is a delete that may be dropped without an error if its values don't fit the table. That holds for the deletes of a mirror or a
+     * query. They only delete rows that they have sent before, and a row with these values can't have got into the table, so there is nothing to delete.
+     */
     private boolean isDeleteOfRefusedRow(SinkRecord record, boolean isAtPosition) {
         return (isAtPosition || tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
     }
@@ -236,7 +239,8 @@ public final class RowPreparer {
      */
     boolean isBad(SinkRecord record, SinkRow row, Refusal refusal) {
         checkTables();
-        // Only a schema shows that a field is gone or optional. Without one, the record may just be wrong.
+        // Make a NOT NULL column nullable only for a record with a schema, which shows that the field is gone or
+        // optional. In a record without a schema, the missing value may just be a mistake.
         if (refusal.kind() == FailureKind.NULL
                 && record.value() instanceof Struct
                 && tables.alterations().allowNulls(row)) {
@@ -247,7 +251,10 @@ public final class RowPreparer {
         return refusal.kind() != FailureKind.VALUE || !isDeleteOfRefusedRow(record, false);
     }
 
-    /** Checks once for each batch whether a failure comes from an outdated table definition. */
+    /**
+     * Checks after a failure whether a table's definition has changed since the sink has read it, and throws {@link TablesChangedException} if so. It asks the
+     * database at most once for each batch.
+     */
     void checkTables() {
         if (!tablesChecked) {
             tablesChecked = true;
@@ -257,7 +264,7 @@ public final class RowPreparer {
         }
     }
 
-    /** Lets {@link #checkTables} look again, as the next batch would. */
+    /** Lets {@link #checkTables} ask the database once more, although no new batch has begun. */
     void onIdle() {
         tablesChecked = false;
     }
@@ -272,7 +279,11 @@ public final class RowPreparer {
         }
     }
 
-    /** If a constraint has refused a row, drops the constraints that the sink has added to its table. They come back after the load. */
+    /**
+     * If a constraint has refused a row, drops the constraints that the sink itself has added to the row's table. The sink adds them again after the load.
+     *
+     * @throws TablesChangedException if there were such constraints, so that the row is tried again
+     */
     void suspendConstraints(SinkRow row, Refusal refusal) {
         if (refusal.kind().isOfConstraint()
                 && tables.described().suspendConstraints(row.target().table())) {
@@ -280,7 +291,10 @@ public final class RowPreparer {
         }
     }
 
-    /** Forgets the changes of keys that were handled, since their topics may be read again from their beginning. */
+    /**
+     * Forgets which changes of a source's key the task has handled. Call it when partitions are assigned, since their topics may then be read again from the
+     * beginning, and the changes must be handled again.
+     */
     public void onOpened() {
         rekeyed.forget();
     }
@@ -291,7 +305,9 @@ public final class RowPreparer {
         waiting.onTablesChanged();
     }
 
-    /** Returns the table of the last failure to prepare one, as the start of a message; null if there was none. */
+    /**
+     * Returns the table that could not be found, created or altered in the last failure, as the start of an error message; null if there was no such failure.
+     */
     public @Nullable Text takeFailedTable() {
         String topic = failedTopic;
         failedTopic = null;

@@ -33,7 +33,10 @@ final class RowStatements {
             super(reason);
         }
 
-        /** Returns the error for a row that has an unavailable value, and that the table lacks, so that it can't be updated. */
+        /**
+         * Returns the error for a record that lacks the value of one column, when the table does not have the record's row yet. Such a record can only update a
+         * stored row, which keeps its value in that column.
+         */
         private static RefusedRowException missing(SinkRow row) {
             return new RefusedRowException("column '" + row.unavailable() + "' of table "
                     + row.target().table() + ", which has no such row yet, " + UnavailableValue.REASON);
@@ -48,20 +51,23 @@ final class RowStatements {
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
 
-    /** The tables that have ignored a row without an error, as a trigger may, and whether that has been reported. */
+    /** The tables that have ignored a row without an error, as a trigger may do. The value is whether {@link #takeIgnoredRows} has reported the table. */
     private final Map<TableName, Boolean> ignoring = new ConcurrentHashMap<>();
 
     private final int batchSize;
     private final Database database;
     private final BulkWriter bulk;
     private final DeclaredKeys declaredKeys;
-    /** The last upsert of each table. Building its text takes about as long as sending a few rows. */
+    /** The SQL of each table's last upsert. It is cached, since building the text takes about as long as sending a few rows. */
     private final Map<TableName, Upsert> upserts = new HashMap<>();
 
     private volatile @Nullable Sent current;
     private volatile boolean isNetted;
 
-    /** The open transaction of the last rows; null after a failure. It still locks their tables, so the bulk writer need not read their definitions again. */
+    /**
+     * The long transaction in which the last rows were sent; null if there was none, or after a failure. While rows go on in the same transaction, it still
+     * locks their tables, so the bulk writer need not read the tables' definitions again.
+     */
     private volatile @Nullable LongTransaction continued;
 
     RowStatements(Database database, int batchSize) {
@@ -73,7 +79,7 @@ final class RowStatements {
     }
 
     /**
-     * Sends the rows of a transaction in their order, and neighbours with the same statement together.
+     * Sends the rows of a transaction in their order. Consecutive rows that need the same statement are sent together.
      *
      * @param plain the tables that get no bulk statements
      */
@@ -123,7 +129,10 @@ final class RowStatements {
         return isSent;
     }
 
-    /** Sets whether superseded rows are skipped. It is then no fault if a delete finds no row, or an insert finds one. */
+    /**
+     * Sets whether the step skips the rows that a later record supersedes. If it does, a delete may find no row because the row's insert was skipped, and an
+     * insert may find a row because its delete was skipped. Neither case then causes a warning.
+     */
     void setNetted(boolean netted) {
         isNetted = netted;
     }
@@ -168,7 +177,10 @@ final class RowStatements {
         }
     }
 
-    /** Deletes rows by all their values, and returns whether each was found. Only a {@link BulkWriter.Keyless} gets more than one row at a time. */
+    /**
+     * Deletes rows by all their values, and returns whether each was found. The list has a single row unless the bulk writer is a {@link BulkWriter.Keyless},
+     * which takes many deletes, and the inserts between them, at once.
+     */
     private boolean deleteByValues(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         return (first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless)
@@ -176,7 +188,10 @@ final class RowStatements {
                 : KeySearch.deleteByValues(statements, first);
     }
 
-    /** Updates the identity columns that are not in the key. A plain upsert or update may not set them. */
+    /**
+     * Updates the GENERATED ALWAYS AS IDENTITY columns outside the key to the rows' values. This takes statements of its own, since the database does not let a
+     * plain upsert or update set such a column.
+     */
     private void renumber(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         if (first.action() != SinkRow.Action.UPSERT && first.action() != SinkRow.Action.UPDATE) {
@@ -191,7 +206,10 @@ final class RowStatements {
         }
     }
 
-    /** Updates or deletes rows that no unique key finds, by a search. Returns the upserts that have found no row, as inserts. */
+    /**
+     * Updates or deletes rows that the sink can't address by a unique key, by searching for their key's values. Returns the upserts that have found no row,
+     * turned into inserts for the caller to send.
+     */
     private List<SinkRow> search(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         var search = KeySearch.byKey(statements, first);
@@ -211,8 +229,11 @@ final class RowStatements {
     }
 
     /**
-     * Returns whether a table has ignored a row without an error, as its trigger may. A driver that joins several rows in one statement does not report this. The
-     * result is true only once for each table, since a trigger may also move all rows to other tables, as for partitions. Any thread.
+     * Returns whether a table has ignored a row without an error, as a trigger may do. The sink sees this in the driver's row counts, so it misses the case if
+     * the driver joins several rows into one statement.
+     *
+     * <p>The result is true only once for each table. Otherwise a harmless trigger that moves every row to another table, as for partitioning, would be
+     * reported again and again. Any thread.
      */
     boolean takeIgnoredRows(TableName table) {
         return ignoring.replace(table, false, true);
@@ -236,7 +257,8 @@ final class RowStatements {
                     && (row.target() == first.target()
                             || (areWhole && row.target().equals(first.target())));
         }
-        // A Keyless writer runs inserts before deletes, so only inserts without a key may join them.
+        // A Keyless writer takes deletes by values together with inserts, but runs the inserts first. An insert with a
+        // key could then collide with a row that is not deleted yet, so only inserts without a key may join.
         boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
         return mayJoin
                 && bulk instanceof BulkWriter.Keyless
@@ -262,7 +284,8 @@ final class RowStatements {
             case INSERT, UPSERT -> {
                 boolean inserts = first.action() == SinkRow.Action.INSERT;
                 String sql = inserts ? dialect.insertRow(target.table(), columns) : upsert(target);
-                // A count of 0 is no sign of a trigger if an upsert had no columns to update.
+                // If a statement has changed no row, note that the table ignores rows. The exception is an upsert
+                // without columns to update, which changes nothing whenever its row exists.
                 if (!statements.batch(sql, all, rows)
                         && (inserts || !target.otherColumns().stream().allMatch(TableColumn::identity))) {
                     ignoring.putIfAbsent(target.table(), false);

@@ -90,7 +90,10 @@ public record SinkParts(
         return new DescribedTables(database, notes, config.descriptionRules(), begun);
     }
 
-    /** Handles a single row that the database refuses: its table changes so that it fits, or else it goes to the {@link BadRecords}. */
+    /**
+     * Handles a single row that the database has refused. If the table can be changed to fit the row, it changes the table and throws, so that the row is tried
+     * again. Otherwise it passes the record to {@link BadRecords}.
+     */
     void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
         if (rows.isBad(record, row, refusal)) {
             badRecords.refuse(record, transactions.explain(row, refusal), database.shown(refusal.cause()));

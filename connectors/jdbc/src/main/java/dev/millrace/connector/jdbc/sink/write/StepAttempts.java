@@ -19,17 +19,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads a step through its attempts. The first attempt streams the rows to the {@link StepWriter} as they come. If the database refuses a row, or a
- * table has to change, the step is rolled back and starts over as an {@link OrderedStep}. If no order helps, it is split, and its records come
- * again as {@link BatchSteps}. Task's thread only.
+ * Leads a step through its attempts. The first attempt streams the rows to the {@link StepWriter} as they come. If the database refuses a row, or a table has
+ * to change, the step is rolled back and starts over as an {@link OrderedStep}. If no order of the rows helps, the step is split: its records are delivered
+ * again, and {@link BatchSteps} writes them in smaller transactions. Task's thread only.
  */
 public final class StepAttempts {
 
     private static final Logger LOG = LoggerFactory.getLogger(StepAttempts.class);
 
     /**
-     * After so many restarts of a step, the task pauses and shows that it is retrying. A step restarts when a table changes or a row is set aside. Restarts for a
-     * source's new key or type don't count, since the next step would repeat them all.
+     * The most restarts of a step before the task pauses and shows that it is retrying. A step restarts, for example, when a table changes or a row is set
+     * aside. Restarts that follow a source's new key or type don't count. After the pause, the step would need all of those restarts again, so a step with many
+     * such changes would never end.
      */
     private static final int RESTARTS_MAX = 20;
 
@@ -44,10 +45,16 @@ public final class StepAttempts {
     private @Nullable OrderedStep ordered;
     private @Nullable Long parentsDueMs;
 
-    /** Whether this attempt has altered a table that it has created itself. A rollback drops that table, so the next attempt must begin from scratch. */
+    /**
+     * Whether this attempt has altered a table that it has created in its own transaction. A rollback drops that table, so the next attempt must discard what
+     * {@link Replacement} has noted about the alteration.
+     */
     private boolean hasAlteredNewTable;
 
-    /** Whether a first attempt has failed at records that the worker's next step has too. That step then skips its first attempt, and is ordered. */
+    /**
+     * Whether an attempt was given up, and its records are still uncommitted. If the worker delivers them again in a new step, streaming would fail in the same
+     * way, so that step goes straight to an {@link OrderedStep}.
+     */
     private boolean needsOrder;
 
     public StepAttempts(SinkParts parts, StepWriter writer) {
@@ -90,7 +97,10 @@ public final class StepAttempts {
         }
     }
 
-    /** Returns whether streaming a step without a known end would keep an embedded database locked for as long as the source is read. */
+    /**
+     * Returns whether streaming this step would lock the file of an embedded database for an unknown time. That is so if the source is still producing the
+     * step's records, since the transaction would stay open until the source has finished.
+     */
     private boolean wouldLockFile(SinkStep given) {
         JdbcSinkConfig config = parts.config();
         return given.isOpenEnded()
@@ -128,7 +138,10 @@ public final class StepAttempts {
         return current.isLastBatch();
     }
 
-    /** Lets a first load create its tables within its transaction, where the database allows it, so that no reader finds them empty. */
+    /**
+     * Lets a step that may be a first load create its tables within its transaction, if the database has transactional DDL. Readers then never see the new
+     * tables empty.
+     */
     private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
         long newPartitions = batch.stream()
                 .filter(record -> record.originalKafkaOffset() == 0)
@@ -146,7 +159,8 @@ public final class StepAttempts {
         try {
             return parts.rows().bufferOf(fresh, isAtPosition());
         } catch (RowException | AlterationException e) {
-            if (!writer.isEmpty()) { // These rows fit only the tables before any change.
+            // Send the buffered rows first. They were made for the tables as they are now, which may change below.
+            if (!writer.isEmpty()) {
                 writer.send();
                 writer.await();
             }
@@ -157,8 +171,11 @@ public final class StepAttempts {
     }
 
     /**
-     * Alters a table within the transaction that has created it, so that a first load need not start over. Any other alteration restarts the step: it would lock
-     * out the readers of an older table, and with several partitions the records from before and after the change come in any order.
+     * Handles a record that needs its table altered during the first attempt, and always throws. If this transaction has created the table, and the topic has
+     * one partition, the table is altered right here, so that a first load need not start over.
+     *
+     * <p>In any other case the step restarts. Altering an older table in the open transaction would lock out its readers. With several partitions, records from
+     * before the change could still come after the alteration.
      */
     private void alterNewTable(AlterationException alteration) {
         String topic = alteration.record().originalTopic();
@@ -172,7 +189,10 @@ public final class StepAttempts {
         throw new GivenUpException("a table must be altered", false);
     }
 
-    /** Returns the records that are not written yet. They may reveal that a stored offset belongs to an earlier topic. */
+    /**
+     * Returns the records of a batch that are not written yet. Gives the attempt up if one of their partitions has waiting rows or a stale offset. The records
+     * themselves may reveal that a stored offset is stale, because it belongs to an earlier topic of the same name.
+     */
     List<SinkRecord> fresh(List<SinkRecord> batch) {
         if (!parts.partitions().areRegular(batch)) {
             throw new GivenUpException(
@@ -185,7 +205,10 @@ public final class StepAttempts {
         return fresh;
     }
 
-    /** Buffers a batch of an ordered attempt, and returns whether all rows are sent. A large buffer saves passes, so only the memory limits it. */
+    /**
+     * Buffers a batch of an ordered attempt, and writes the buffer when the memory is full or the batch is the last of its pass. Returns whether all rows of
+     * the step are sent. Only the memory limits the buffer, since the worker need not deliver the records again if the whole step fits into one buffer.
+     */
     private boolean order(OrderedStep attempt, SinkStep current, List<SinkRecord> batch) {
         writer.add(WriteBuffer.of(attempt.itemsOf(batch)));
         return (writer.isMemoryFull() || current.isLastBatch())
@@ -212,7 +235,10 @@ public final class StepAttempts {
         }
     }
 
-    /** Returns the exception for a row whose parent other topics or sinks may yet write: a retry for a few seconds, and then a split of the step. */
+    /**
+     * Returns the exception to throw for a row whose missing parent may still come from another topic or sink. For a few seconds, the exception makes the task
+     * retry. After that, or if the step does not end at a position, the exception splits the step.
+     */
     RuntimeException awaitParents() {
         if (isAtPosition()) {
             long nowMs = parts.clockMs().getAsLong();
@@ -228,7 +254,8 @@ public final class StepAttempts {
     private void recover(SinkStep failed, RuntimeException cause) {
         if (cause instanceof SinkOffsets.MovedException) {
             parts.partitions().reload();
-            // The next attempt skips the written records, so it must not replace a table with only the rest.
+            // Another task has written some of the step's records, and the next attempt will skip those. So discard any
+            // staging table, which would otherwise replace its table with only the remaining rows.
             replacement.discard();
         } else if (cause instanceof RowPreparer.TablesChangedException
                 || (cause instanceof JdbiException e

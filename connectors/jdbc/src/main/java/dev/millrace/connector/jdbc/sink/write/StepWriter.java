@@ -14,13 +14,16 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes steps. A step is one transaction that has rows, and the offsets of their records. The writer streams: it gathers rows in a {@link WriteBuffer}
- * while the database works on the buffer before. So a refusal shows at a later call, as a {@link GivenUpException}, and the caller then calls
- * {@link #rollBack}. Task's thread only.
+ * Writes steps. A step is one database transaction that writes rows together with the offsets of their records. The writer gathers rows in a
+ * {@link WriteBuffer} while the database works on the previous buffer. So if the database refuses a row, only a later call notices it. That call throws a
+ * {@link GivenUpException}, and the caller must then call {@link #rollBack}. Task's thread only.
  */
 public final class StepWriter {
 
-    /** A write buffer takes a third of the memory: one is being written, one is being filled, and each may exceed its limit by a batch. */
+    /**
+     * A write buffer may take a third of the memory limit. One buffer is being written while another is being filled, and the last third is a reserve, since
+     * each buffer may exceed its share by one batch.
+     */
     private static final int BUFFERS_PER_MEMORY = 3;
 
     /** The memory of the write buffers of all tasks in this worker. Beyond the limit, each task sends its rows at once. */
@@ -34,7 +37,7 @@ public final class StepWriter {
 
     private WriteBuffer buffer = new WriteBuffer();
 
-    /** Waits for the request that the database is working on, and handles its result; null if there is none. */
+    /** An action that waits for the request that the database is working on, and handles its result; null if no request is running. */
     private @Nullable Runnable running;
 
     private long runningBytes;
@@ -92,7 +95,10 @@ public final class StepWriter {
         start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
     }
 
-    /** Returns whether a delete must wait for later rows: it could cascade to children that get another parent, or be the first half of an update. */
+    /**
+     * Returns whether a row is a delete that is unsafe to send before the rest of the step is known. In a parent table, it could cascade to children that a
+     * later row gives another parent. In a table with a key that the user has declared, it could be the first half of an update; see {@link DeclaredKeys}.
+     */
     private boolean mayDeleteTooEarly(SinkRow row) {
         return (row.action() == SinkRow.Action.DELETE || row.action() == SinkRow.Action.DELETE_AS_SPELLED)
                 && (row.target().hasDeclaredKey()
@@ -154,7 +160,9 @@ public final class StepWriter {
         runningBytes = 0;
     }
 
-    /** Sends the last rows of a step. If those are all that the step has to do, the same request commits them. */
+    /**
+     * Sends the last rows of a step. If the step has no open transaction and no other work, such as deleting old rows, the same request also commits the rows.
+     */
     void sendLast() {
         WriteBuffer taken = take();
         List<SinkRow> rows = taken.rows(parts.net());
@@ -199,7 +207,7 @@ public final class StepWriter {
         return transaction;
     }
 
-    /** Pings the open transaction, so that it is not rolled back as the idle transaction of a lost worker. */
+    /** Pings the open transaction now and then. Otherwise it could be taken for the idle transaction of a worker that has died, and be rolled back. */
     void keepAlive() {
         long nowMs = parts.clockMs().getAsLong();
         if (transaction != null && config.idleTimeoutMs() > 0 && nowMs - pingMs >= config.idleTimeoutMs() / 4) {

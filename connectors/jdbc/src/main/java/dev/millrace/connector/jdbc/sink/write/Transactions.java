@@ -47,7 +47,7 @@ public final class Transactions {
     private final RowStatements statements;
     private final @Nullable Histories histories;
 
-    /** The tables that get no bulk statements, since one has failed there and plain statements have worked. */
+    /** The tables that get no bulk statements, because a bulk statement has failed in each of them and plain statements have then worked. */
     private Set<TableName> plainTables = Set.of();
 
     private @Nullable TableName failedTable;
@@ -64,9 +64,10 @@ public final class Transactions {
     }
 
     /**
-     * Writes rows in one transaction. Returns null when it is committed.
+     * Writes rows in one transaction. Returns null when it is committed, or the refusal if the database refuses a row.
      *
-     * @param offsets moves the stored offsets. It runs first, so that a zombie task waits for their lock, and then finds them moved
+     * @param offsets updates the stored offsets. It runs before the rows are written, so that a zombie task first waits for the lock on the offsets, and then
+     *     finds that another task has moved them
      * @param defers whether deferrable keys are checked at the end
      * @throws JdbiException when the database has failed
      */
@@ -106,7 +107,7 @@ public final class Transactions {
                 FailureKind kind =
                         failure instanceof RowStatements.RefusedRowException ? FailureKind.ROW : database.kindOf(e);
                 if (kind == FailureKind.CONFLICT && attempt < CONFLICTS_MAX) {
-                    // Retry at once, since the worker would pause for long.
+                    // The loop retries a conflict at once. Leaving the retry to the worker would cost a long pause.
                     LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
                 } else if (failure != null && !rows.isEmpty() && kind.isOfRecord()) {
                     return new Refusal(e, failure, kind);
@@ -124,8 +125,9 @@ public final class Transactions {
     }
 
     /**
-     * Starts a single attempt of {@link #write}. The supplier waits for it, and tells whether it has succeeded. It throws only for an outage: after any other
-     * failure the caller writes the rows again, and {@link #write} handles the failure then.
+     * Starts a single attempt to write rows, without the retries of {@link #write}, and does not wait for it. The returned supplier waits for the attempt, and
+     * returns whether it has succeeded. The supplier throws only if the database is unavailable. After any other failure it returns false; the caller then
+     * writes the rows again through {@link #write} or {@link #run}, which handle that failure.
      */
     BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows, Scope scope) {
         Database.Running running = start(offsets, rows, null, plainTables, scope);

@@ -74,7 +74,7 @@ final class WriteBuffer {
         return size == 0;
     }
 
-    /** Returns whether one statement can take all rows from their blocks. */
+    /** Returns whether the buffer has only blocks of columns with the same target and action, so that one statement can write all its rows. */
     boolean isColumnar() {
         return model != null;
     }
