@@ -61,7 +61,7 @@ public final class WholeTransactions {
 
     private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
 
-    /** Once a batch has this size, no further source batch is added to it. */
+    /** The size at which the records for one call of the connector are enough. A {@link SourceBatch} is never cut, so the last one may exceed it. */
     static final long BATCH_BYTES = 2_000_000;
 
     /** The most offsets that one poll covers: 500 records, each followed by a commit marker. */

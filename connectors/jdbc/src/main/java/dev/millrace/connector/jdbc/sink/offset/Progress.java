@@ -77,11 +77,8 @@ public final class Progress {
         /** The offset after the highest record that {@link Progress#fresh} has got, whether accepted or dropped. */
         long seen;
 
-        /**
-         * The offset to which the worker may seek forward when {@code SKIMMING} begins, because the records before it were delivered once already; else
-         * {@link #NONE}.
-         */
-        long skipTo = NONE;
+        /** Whether the worker is to seek forward to {@link #seen}. The task drops records for lack of memory, and need not get those again that it has seen. */
+        boolean skipsToSeen;
 
         boolean begun;
         boolean verified;
@@ -233,7 +230,7 @@ public final class Progress {
                 state.reading = Reading.SKIMMING;
                 state.resumeAt = offset;
                 state.accepted = Math.min(state.accepted, offset);
-                state.skipTo = state.seen > offset ? state.seen : NONE;
+                state.skipsToSeen = state.seen > offset;
             }
             state.seen = Math.max(state.seen, offset + 1);
             StaleOffset.Cause cause = state.reading == Reading.NORMAL ? staleness(record, state) : null;
@@ -345,10 +342,10 @@ public final class Progress {
                     || (state.reading == Reading.SKIMMING && !full.contains(partition))) {
                 state.reading = Reading.NORMAL;
                 seeks.put(partition, state.resumeAt);
-            } else if (state.reading == Reading.SKIMMING && state.skipTo != NONE) {
+            } else if (state.reading == Reading.SKIMMING && state.skipsToSeen) {
                 seeks.put(partition, state.seen);
             }
-            state.skipTo = NONE;
+            state.skipsToSeen = false;
         });
         return seeks;
     }

@@ -414,7 +414,7 @@ public final class SinkOffsets {
         try {
             database.transaction(handle -> move(handle, any -> from, Map.of(partition, to)));
         } catch (MovedException e) {
-            LOG.debug("mark not replaced: error={}", e.getMessage());
+            LOG.debug("offset not replaced: error={}", e.getMessage());
         }
     }
 

@@ -41,8 +41,8 @@ final class KeyColumns {
     }
 
     /**
-     * Returns whether the sink can correct its choice of columns for this record's key later. An unnamed part of the key may share the column of a field that
-     * has equalled it so far. If the two differ in a later record, the sink must be able to move the part to a column of its own.
+     * Returns whether the sink has to guess the column for this record's key, and may change that guess later. A key such as the plain number 7 has no
+     * name, so the sink stores it in the column of a field with the same value. If a later record has different values in the two, the key gets its own column.
      */
     boolean isRevocable(SinkRecord record) {
         return isRevocable && hasUnnamedParts(record) && KeyColumn.of(record) == null;

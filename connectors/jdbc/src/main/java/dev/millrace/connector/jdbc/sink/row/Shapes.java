@@ -121,7 +121,7 @@ final class Shapes {
                 && !Fields.areIn(record.key());
     }
 
-    /** Chooses the columns for a key with unnamed parts. Returns none if all parts have names, or if the settings name the columns. */
+    /** Chooses the columns for the parts of a key that have no names, such as a plain number. Returns none if the key needs no such choice. */
     private List<KeyColumns.Choice> inferredKey(SinkRecord record, TableName wanted) throws RowException {
         if (infersKey(record)) {
             return List.of(new KeyColumns.Choice(KeyPart.WHOLE, keyColumn(record, wanted)));

@@ -423,9 +423,9 @@ public final class DescribedTables {
     }
 
     /**
-     * Adds a column. A constant default fills the rows that are there, as it has in the source.
+     * Adds a column as the source defines it. If it has a constant default, the existing rows get that value, just as the source's rows did.
      *
-     * @param plain adds the column without its definition
+     * @param plain the fallback if the source has no definition, or the database refuses it: adds the column with just its type
      */
     public void addColumn(Provenance from, TableName table, Column column, Runnable plain) {
         ColumnDefinition definition = from.columns().get(column.name());

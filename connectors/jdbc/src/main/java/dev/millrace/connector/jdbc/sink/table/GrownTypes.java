@@ -130,8 +130,8 @@ final class GrownTypes {
     }
 
     /**
-     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. Lengths are not always compared, as for two binary
-     * types, since the database itself refuses a change that would cut long text or bytes.
+     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. The lengths of binary types are ignored,
+     * since the database itself refuses a change that would cut a value.
      */
     boolean holds(ColumnType wide, ColumnType narrow) {
         Kind kind = narrow.kind();

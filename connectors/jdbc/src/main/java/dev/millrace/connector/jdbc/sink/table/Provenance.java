@@ -37,7 +37,11 @@ public record Provenance(
                 : column.withType(own.wholeType(column, defined.table().options()));
     }
 
-    /** Returns the origin for a table's note. {@code setting} returns the table that the settings name for a topic. */
+    /**
+     * Returns the topic and the source table that a target table's rows come from, as the sink stores them in its {@link TableNote}.
+     *
+     * @param setting maps a topic to its table's name, by the sink's settings
+     */
     TableNote.Origin origin(UnaryOperator<String> setting) {
         String schema = defined == null ? "" : defined.table().schema();
         String table = defined == null ? "" : defined.table().name();

@@ -98,7 +98,7 @@ public final class StagingTables {
         return open.containsKey(table);
     }
 
-    /** Returns the staging table of {@code wanted}, the table that the settings name, if that table is being rebuilt. Otherwise it returns {@code wanted}. */
+    /** Returns where the rows for {@code wanted} go: to its staging table during a rebuild, and otherwise to {@code wanted} itself. */
     TableName redirect(TableName wanted) {
         return open.values().stream()
                 .map(Rebuild::note)

@@ -35,7 +35,7 @@ public final class BadRecords {
     /** The reported records of an unfinished batch. They are compared by identity, since workers redeliver the same objects. */
     private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The reported records of an unfinished step. They are kept by offset, since each attempt converts them to new objects. */
+    /** The refused records that an unfinished step leaves out. They are kept by offset, since each attempt converts them to new objects. */
     private OffsetSet leftOut = new OffsetSet();
 
     public BadRecords(SinkTaskContext context, JdbcSinkConfig config) {

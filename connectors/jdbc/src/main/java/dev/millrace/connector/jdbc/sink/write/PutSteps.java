@@ -51,7 +51,7 @@ public final class PutSteps {
         this.attempts = attempts;
     }
 
-    /** Adds a batch to the gathered step if the task is under load. Otherwise returns false, and the caller calls {@link #finish} and {@link #write}. */
+    /** Adds a batch to the gathered step. Returns false without load, or if the batch can't be gathered; the caller then calls {@link #finish} and {@link #write}. */
     public boolean gather(List<SinkRecord> batch) {
         // A small batch between large ones is only the rest of a fetch, and does not end the load.
         int size = batches.isEmpty() ? Math.min(lastSize, batch.size()) : Math.max(lastSize, batch.size());

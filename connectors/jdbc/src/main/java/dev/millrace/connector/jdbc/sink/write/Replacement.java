@@ -55,8 +55,8 @@ public final class Replacement {
     private final Set<String> undeleted = new HashSet<>();
 
     /**
-     * The results of {@link RowsToReplace#countIfAll} by topic and table. That method recognizes old rows by the hashes of their values, so the step keeps the
-     * first result, from before it has widened any column.
+     * The number of rows in each table that has only rows to replace, by topic and table. Each is counted once, before the step widens any column:
+     * {@link RowsToReplace#countIfAll} recognizes old rows by the hashes of their values, and a wider type would change those.
      */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 

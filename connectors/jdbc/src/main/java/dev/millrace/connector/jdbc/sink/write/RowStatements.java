@@ -248,7 +248,7 @@ final class RowStatements {
         return failed;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Rows with the same columns share one Target.
+    @SuppressWarnings("ReferenceEquality") // Rows with the same columns usually share one Target.
     private boolean isSameStatement(SinkRow first, SinkRow row) {
         if (!first.deletesByValues()) {
             // Targets are compared with equals too, since each interim row has its own instance.
