@@ -102,6 +102,7 @@ public final class SinkSteps {
 
     /** The offsets that the last streaming step had reached when it was given up. No step streams again until a position covers these offsets. */
     private Map<TopicPartition, Long> givenUp = Map.of();
+
     private @Nullable Map<TopicPartition, Long> failedEnds;
 
     /** Whether the writer may still hold records from outside a step. An empty batch makes it write them before the next step opens. */
