@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * recreated topic. A changed topic id reveals this case. But not all workers know topic ids, and a topic can also keep its id and lose its last records in a
  * crash. So reading starts one record before the stored offset, and that record must have the timestamp of the last written record.
  *
- * <p>The settings may also name another table than the one that the offset was stored for. Continuing at the stored offset would then skip records that the new
+ * <p>The settings may also name a different table than when the offset was stored. Continuing at the stored offset would then skip records that the new
  * table lacks. So reading starts at the worker's own offset. If the worker then delivers a record that was written to the old table, the stored offset counts
  * as a {@link StaleOffset}.
  */

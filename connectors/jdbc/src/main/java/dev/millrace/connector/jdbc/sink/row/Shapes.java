@@ -205,7 +205,7 @@ final class Shapes {
         return asKey(field != null && hasFieldsType ? new Input(field.column(), own.schema(), source) : own);
     }
 
-    /** Returns the column for a key that is a single value: the one that its source has named, or else the table's primary key. */
+    /** Returns the column for a key that is a single value: the column that its source has named, or else the table's primary key. */
     private String keyColumn(SinkRecord record, TableName wanted) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = tables.find(wanted);

@@ -109,10 +109,7 @@ final class BatchSteps {
                             false,
                             alterations::add,
                             (record, error) -> parts.badRecords().refuse(record, error, error),
-                            item -> items.add(
-                                    parts.badRecords().isReported(item.record())
-                                            ? new Item(item.record(), null)
-                                            : item));
+                            item -> items.add(withoutReportedRow(item)));
         } catch (ConnectException e) {
             writeHalving(isWhole ? List.of() : items);
             throw e;
@@ -130,6 +127,11 @@ final class BatchSteps {
             whole = new HeldStep();
             throw new TablesChangedException();
         }
+    }
+
+    /** A record that an earlier attempt has made a dead letter only moves the offset. */
+    private Item withoutReportedRow(Item item) {
+        return parts.badRecords().isReported(item.record()) ? new Item(item.record(), null) : item;
     }
 
     /** Makes one attempt at a step with all records, and returns whether it is committed. */

@@ -61,7 +61,7 @@ final class HeldStep implements SinkStep {
 
     @Override
     public void restart() {
-        isSplit |= ++restarts > RESTARTS_MAX;
+        restarts++;
     }
 
     @Override
@@ -80,6 +80,6 @@ final class HeldStep implements SinkStep {
     }
 
     boolean isSplit() {
-        return isSplit;
+        return isSplit || restarts > RESTARTS_MAX;
     }
 }

@@ -152,7 +152,7 @@ public final class RowPreparer {
                 } catch (RowException e) {
                     checkTables();
                     growFor(record);
-                    if (!e.isOfValue() || !isDeleteOfRefusedRow(record, isAtPosition)) {
+                    if (!e.isOfValue() || !isDeleteOfSource(record, isAtPosition)) {
                         onBad.accept(record, e);
                     }
                     onItem.accept(new Item(record, null));
@@ -221,14 +221,14 @@ public final class RowPreparer {
 
     /** Returns whether a record is part of a source's transaction or of a query's commit, which readers must see as a whole. */
     boolean isOfTransaction(SinkRecord record) {
-        return tables.isMirrored(record) || isDeleteOfRefusedRow(record, false);
+        return tables.isMirrored(record) || isDeleteOfSource(record, false);
     }
 
     /**
      * Returns whether a record is a delete that may be dropped without an error if its values don't fit the table. That holds for the deletes of a mirror or a
      * query. They only delete rows that they have sent before, and a row with these values can't have got into the table, so there is nothing to delete.
      */
-    private boolean isDeleteOfRefusedRow(SinkRecord record, boolean isAtPosition) {
+    private boolean isDeleteOfSource(SinkRecord record, boolean isAtPosition) {
         return (isAtPosition || tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
     }
 
@@ -248,7 +248,7 @@ public final class RowPreparer {
         }
         growFor(record);
         suspendConstraints(row, refusal);
-        return refusal.kind() != FailureKind.VALUE || !isDeleteOfRefusedRow(record, false);
+        return refusal.kind() != FailureKind.VALUE || !isDeleteOfSource(record, false);
     }
 
     /**
@@ -265,7 +265,7 @@ public final class RowPreparer {
     }
 
     /** Lets {@link #checkTables} ask the database once more, although no new batch has begun. */
-    void onIdle() {
+    void allowTableCheck() {
         tablesChecked = false;
     }
 

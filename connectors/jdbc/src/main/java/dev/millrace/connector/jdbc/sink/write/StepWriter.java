@@ -91,7 +91,7 @@ public final class StepWriter {
     void send() {
         WriteBuffer taken = take();
         List<SinkRow> rows = taken.rows(parts.net());
-        requireOrder(taken.hasDeletes() && rows.stream().anyMatch(this::mayDeleteTooEarly));
+        giveUpIfDeleteIsEarly(taken.hasDeletes() && rows.stream().anyMatch(this::mayDeleteTooEarly));
         start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
     }
 
@@ -105,7 +105,7 @@ public final class StepWriter {
                         || parts.net().isParent(row.target().table()));
     }
 
-    private static void requireOrder(boolean isDeleteTooEarly) {
+    private static void giveUpIfDeleteIsEarly(boolean isDeleteTooEarly) {
         if (isDeleteTooEarly) {
             throw new GivenUpException("a delete must wait for later rows", false);
         }
@@ -166,7 +166,7 @@ public final class StepWriter {
     void sendLast() {
         WriteBuffer taken = take();
         List<SinkRow> rows = taken.rows(parts.net());
-        requireOrder(taken.hasDeletes() && parts.net().cascadesBeforeWrite(rows));
+        giveUpIfDeleteIsEarly(taken.hasDeletes() && parts.net().cascadesBeforeWrite(rows));
         if (transaction != null || replacement.isActive() || (histories != null && histories.renews())) {
             start(taken, rows, work -> transaction().start(work, false), Partitions.Move::applied);
         } else if (!taken.isEmpty()) {

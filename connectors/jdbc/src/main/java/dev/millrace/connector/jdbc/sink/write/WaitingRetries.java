@@ -19,7 +19,7 @@ public record WaitingRetries(SinkParts parts) implements WaitingWriter {
 
     /** Writes the waiting rows that their foreign keys allow by now, and sets aside the rows that have waited too long. */
     public void run() {
-        parts.rows().onIdle();
+        parts.rows().allowTableCheck();
         try {
             parts.waiting().retry(this);
             parts.badRecords().endBatch();
