@@ -2,11 +2,13 @@ package dev.millrace.connector.social;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.contract.Connection;
 import dev.millrace.connector.contract.SourceConnectorContract;
 import dev.millrace.connector.contract.TcpProxy;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -167,6 +169,21 @@ abstract class NetworkContract<N extends LocalNetwork> extends SourceConnectorCo
             server.publish(1);
             return server.openStreams() == 0;
         });
+    }
+
+    /** Each stop follows the server's response at once, so that some interrupt the request just as that response arrives. */
+    @Test
+    void closes_its_connection_when_it_stops_while_it_connects() {
+        for (int stop = 0; stop < 200; stop++) {
+            RunningTask task = started();
+            await().pollInSameThread().pollInterval(Duration.ofNanos(1)).until(() -> server.openStreams() > 0);
+            task.close();
+
+            RunningTask.waitUntil(() -> {
+                server.send("");
+                return server.openStreams() == 0;
+            });
+        }
     }
 
     @Test

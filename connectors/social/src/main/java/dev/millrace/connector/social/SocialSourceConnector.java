@@ -6,6 +6,7 @@ import dev.millrace.connector.social.source.SocialSourceConfig;
 import dev.millrace.connector.social.source.SystemTime;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Json;
+import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableSource;
@@ -73,9 +74,7 @@ public final class SocialSourceConnector extends SourceConnector implements Tabl
     public boolean alterOffsets(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
         offsets.forEach((partition, offset) -> {
             if (offset != null) {
-                Map<String, String> own = new SocialSourceConfig(settings)
-                        .newFeed(new SystemTime())
-                        .partition();
+                Map<String, String> own = partitionOf(new SocialSourceConfig(settings));
                 if (!own.equals(partition)) {
                     throw new ConnectException(
                             "partition " + partition + " is not this connector's: use " + Json.write(own));
@@ -84,5 +83,12 @@ public final class SocialSourceConnector extends SourceConnector implements Tabl
             }
         });
         return true;
+    }
+
+    private static Map<String, String> partitionOf(SocialSourceConfig config) {
+        var time = new SystemTime();
+        try (ApiClient client = config.newClient(time)) {
+            return config.newFeed(client, time).partition();
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.millrace.connector.social.source.feed.Backoff;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Time;
+import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
@@ -44,7 +45,8 @@ public final class SocialSourceTask extends TableSourceTask {
     @Override
     public void start(Map<String, String> settings) {
         var config = new SocialSourceConfig(settings);
-        Feed feed = config.newFeed(time);
+        ApiClient client = config.newClient(time);
+        Feed feed = config.newFeed(client, time);
         Map<String, Object> offset = context.offsetStorageReader().offset(feed.partition());
         var buffer = new ReadAhead<SourceRecord>(config.bufferBytesMax());
         var reader = new FeedReader(
@@ -56,7 +58,11 @@ public final class SocialSourceTask extends TableSourceTask {
                 time,
                 contact());
         posts = buffer;
-        buffer.start(config.connectorName() + "-feed", reader::run);
+        buffer.start(config.connectorName() + "-feed", () -> {
+            try (client) {
+                reader.run();
+            }
+        });
     }
 
     /** A feed has no end, so a finite pipeline must not take a quiet moment for one. */

@@ -111,15 +111,19 @@ public final class SocialSourceConfig extends AbstractConfig {
         }
     }
 
-    /** Creates the feed, without connecting. */
-    public Feed newFeed(Time time) {
-        int lengthMax = getInt(SocialSettings.MESSAGE_LENGTH);
-        var client = new ApiClient(
+    /** Creates the network's client, which the caller must close. */
+    public ApiClient newClient(Time time) {
+        return new ApiClient(
                 "millrace-social/" + PluginVersion.of(getClass()),
                 token,
                 Duration.ofMillis(getInt(SocialSettings.READ_TIMEOUT)),
-                lengthMax,
+                getInt(SocialSettings.MESSAGE_LENGTH),
                 time);
+    }
+
+    /** Creates the feed, without connecting. */
+    public Feed newFeed(ApiClient client, Time time) {
+        int lengthMax = getInt(SocialSettings.MESSAGE_LENGTH);
         return switch (network) {
             case BLUESKY -> new BlueskyFeed(client, url, getList(SocialSettings.DIDS));
             case MASTODON -> new MastodonFeed(client, url, timeline, lengthMax, time);

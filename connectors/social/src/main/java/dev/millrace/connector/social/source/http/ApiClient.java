@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends requests to a network within its rate limits. Follows no redirects, so the token reaches no other host. Reader thread only. */
-public final class ApiClient {
+public final class ApiClient implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiClient.class);
 
@@ -154,5 +154,15 @@ public final class ApiClient {
             LOG.info("Waiting for the rate limit: path={} delayMs={}", path, delayMs);
             time.sleep(delayMs);
         }
+    }
+
+    /**
+     * Closes all connections. That includes one whose request was interrupted just as its response arrived: no caller has that response, so none
+     * could close it.
+     */
+    @Override
+    public void close() {
+        client.shutdownNow();
+        client.close(); // Waits until the connections are closed.
     }
 }
