@@ -310,6 +310,29 @@ class StepWriterTest {
             assertThat(rows("u")).containsExactly("1 2 7");
         }
 
+        @Test
+        void a_cascade_that_is_added_while_the_sink_runs_takes_no_descendants_that_stay() {
+            assumeSavepoints();
+            assumeTrue(kind != TestDatabase.SQLITE, "no foreign key can be added");
+            start(Long.MAX_VALUE, """
+                    create table t (id int primary key, v int);
+                    create table u (id int primary key, v int);
+                    create table w (id int primary key, v int);
+                    """);
+            step("t1=0 t2=0 u1=1 w1=1");
+            Copy.execute(sink.database, """
+                    alter table u add foreign key (v) references t (id) on delete cascade;
+                    alter table w add foreign key (v) references u (id) on delete cascade;
+                    """);
+            nowMs += 5_000;
+            task.put(List.of());
+
+            step("t1 u1=2");
+
+            assertThat(rows("u")).containsExactly("1 2");
+            assertThat(rows("w")).containsExactly("1 1");
+        }
+
         @ParameterizedTest
         @ValueSource(strings = {"date 2025-01-01", "timestamp 2025-01-01T10:00:00", "decimal(9,2) 5", "text a"})
         void a_parent_with_another_id_keeps_a_unique_value_of_any_usual_kind(String typeAndValue) {

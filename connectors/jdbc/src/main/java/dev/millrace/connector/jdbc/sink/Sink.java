@@ -349,10 +349,11 @@ public final class Sink implements TableWriter {
     }
 
     /**
-     * Does the periodic work: checks for lost commits, adds indexes, and reports on tables. If the database is unavailable, the work is left to the next check,
+     * Does the periodic work: checks for lost commits and new foreign keys, adds indexes, and reports on tables. If the database is unavailable, the work is left to the next check,
      * so that an outage never fails an idle task.
      */
     private void check() {
+        parts.foreignKeys().forgetIfOld();
         try {
             partitions.reload();
             Optional.ofNullable(parts.histories()).ifPresent(Histories::addIndexes);

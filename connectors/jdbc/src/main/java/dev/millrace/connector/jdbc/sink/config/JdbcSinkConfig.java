@@ -170,7 +170,7 @@ public final class JdbcSinkConfig {
                 names.format().equals("${topic}") && names.mapping().isEmpty() && !namesSchema,
                 !tableRules().foldsNames()
                         && (!dialect().mixesTypes() || rules.fields().mixesTypes()),
-                rules.action() == SinkRow.Action.UPSERT && rules.primaryKey().usesRecordKey(),
+                rules.replacesByKey(),
                 exactlyOnce() && hasOneTask(),
                 names::spelling,
                 this::reads);

@@ -51,6 +51,11 @@ public record RowRules(
         return new ColumnValues(types, fields.mixesTypes(), zone, dateZone);
     }
 
+    /** Returns whether a record replaces all earlier records with the same key. */
+    public boolean replacesByKey() {
+        return primaryKey.usesRecordKey() && action == SinkRow.Action.UPSERT;
+    }
+
     /** Returns whether writing a record twice has the same effect as writing it once. */
     public boolean isIdempotent(SinkRecord record) {
         return actionOf(record) != SinkRow.Action.INSERT;

@@ -14,25 +14,33 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Predicts which rows the foreign keys of the target would refuse, by querying the database for many rows at once. The prediction only avoids writes that are
- * bound to fail. The database still checks each row when the row is written.
+ * The foreign keys of the target, which a task reads when it first needs them. This class also predicts which rows the keys would refuse, by querying the
+ * database for many rows at once. The prediction only avoids writes that are bound to fail. The database still checks each row when the row is written.
  */
 public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
 
+    /** The keys are kept for this many times as long as it took to read them, since a server with thousands of tables may need seconds to list them. */
+    private static final int KEEPING_FACTOR = 50;
+
     private final Database database;
+    private final LongSupplier clockMs;
     private final Map<TableName, List<ForeignKey>> byTable = new HashMap<>();
     private final Map<TableName, Integer> ranks = new HashMap<>();
     private @Nullable List<ForeignKey> all;
+    private long keptUntilMs;
 
-    public ForeignKeys(Database database) {
+    public ForeignKeys(Database database, LongSupplier clockMs) {
         this.database = database;
+        this.clockMs = clockMs;
     }
 
     public void forget() {
@@ -41,18 +49,43 @@ public final class ForeignKeys {
         ranks.clear();
     }
 
+    /** Forgets keys that were read a while ago. A user may add a key at any time, and one with ON DELETE CASCADE refuses no row, so no failure would reveal it. */
+    public void forgetIfOld() {
+        if (clockMs.getAsLong() >= keptUntilMs) {
+            forget();
+        }
+    }
+
+    private List<ForeignKey> all() {
+        if (all == null) {
+            long startMs = clockMs.getAsLong();
+            all = database.unlessRefused(database.catalog()::foreignKeys).orElse(List.of());
+            keptUntilMs = startMs + KEEPING_FACTOR * (clockMs.getAsLong() - startMs);
+        }
+        return all;
+    }
+
     /** Returns the keys from and to a table. */
     public List<ForeignKey> of(TableName table) {
-        List<ForeignKey> keys = all == null
-                ? database.unlessRefused(database.catalog()::foreignKeys).orElse(List.of())
-                : all;
-        all = keys;
         return byTable.computeIfAbsent(
                 table,
-                wanted -> keys.stream()
-                        .filter(key ->
-                                key.child().equals(wanted) || key.parent().equals(wanted))
+                _ -> all().stream()
+                        .filter(key -> key.child().equals(table) || key.parent().equals(table))
                         .toList());
+    }
+
+    /** Returns the keys that refer to a table. */
+    public Stream<ForeignKey> to(TableName parent) {
+        return of(parent).stream().filter(key -> key.parent().equals(parent));
+    }
+
+    public boolean isParent(TableName table) {
+        return to(table).findAny().isPresent();
+    }
+
+    /** Returns whether a delete in a table may delete or change the rows that refer to the deleted row. */
+    public boolean hasCascade(TableName table) {
+        return to(table).anyMatch(key -> !key.restrictsDeletes());
     }
 
     /**

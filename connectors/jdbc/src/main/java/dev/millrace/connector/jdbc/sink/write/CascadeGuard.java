@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.row.Item;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
@@ -16,22 +17,23 @@ import java.util.stream.Collectors;
 final class CascadeGuard {
 
     private final Database database;
+    private final ForeignKeys keys;
     private final NetChanges net;
     private final BadRecords badRecords;
     private final boolean replacesByKey;
     private boolean hasWarned;
 
-    CascadeGuard(Database database, NetChanges net, BadRecords badRecords, JdbcSinkConfig config) {
+    CascadeGuard(Database database, ForeignKeys keys, NetChanges net, BadRecords badRecords, JdbcSinkConfig config) {
         this.database = database;
+        this.keys = keys;
         this.net = net;
         this.badRecords = badRecords;
-        this.replacesByKey = config.rowRules().primaryKey().usesRecordKey()
-                && config.rowRules().action() == SinkRow.Action.UPSERT;
+        this.replacesByKey = config.rowRules().replacesByKey();
     }
 
     boolean reachesOtherRows(SinkRow delete) {
         TableName table = delete.target().table();
-        return CascadingKeys.to(table, database, net.keysOf(table)).reachRowsFrom(delete);
+        return CascadingKeys.to(table, database, keys.of(table)).reachRowsFrom(delete);
     }
 
     /**
@@ -43,8 +45,7 @@ final class CascadeGuard {
      */
     void requireNoCascade(SinkRow delete, Predicate<TableName> isWritten) {
         TableName table = delete.target().table();
-        boolean hasWrites = net.keysOf(table).stream()
-                .anyMatch(key -> key.parent().equals(table) && (isWritten.test(table) || isWritten.test(key.child())));
+        boolean hasWrites = keys.to(table).anyMatch(key -> isWritten.test(table) || isWritten.test(key.child()));
         if (hasWrites && reachesOtherRows(delete)) {
             throw badRecords.await(
                     Code.BAD_ROW.of(
@@ -63,7 +64,7 @@ final class CascadeGuard {
 
     private boolean mayCascade(SinkRow row) {
         return row.action() == SinkRow.Action.DELETE
-                && net.hasCascade(row.target().table());
+                && keys.hasCascade(row.target().table());
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.sink.write;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
-import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -31,7 +30,8 @@ public record ForeignValues(Database database, TableName table) {
      * @param columns the table's columns that the sink does not fill
      */
     public Optional<String> find(List<TableColumn> columns) {
-        for (ForeignKey key : new ForeignKeys(database).of(table)) {
+        for (ForeignKey key :
+                database.unlessRefused(database.catalog()::foreignKeys).orElse(List.of())) {
             if (key.parent().equals(table)
                     && hasValue(key.child(), key.childColumns().get(0))) {
                 return Optional.of("table " + table + " is referred to by " + key.child());

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -37,11 +38,11 @@ final class InterimRows {
     private static final LocalDate FAR_DATE = LocalDate.of(3000, 1, 1);
 
     private final Catalog catalog;
-    private final NetChanges keys;
+    private final ForeignKeys keys;
     private final Map<TableName, List<TableColumn>> uniqueColumns = new HashMap<>();
     private long unusedValues;
 
-    InterimRows(Catalog catalog, NetChanges keys) {
+    InterimRows(Catalog catalog, ForeignKeys keys) {
         this.catalog = catalog;
         this.keys = keys;
     }
@@ -122,7 +123,7 @@ final class InterimRows {
     }
 
     private boolean isInForeignKey(Target target, TableColumn column) {
-        return keys.keysOf(target.table()).stream()
+        return keys.of(target.table()).stream()
                 .anyMatch(key ->
                         key.child().equals(target.table()) && key.childColumns().contains(column.name()));
     }
@@ -130,10 +131,8 @@ final class InterimRows {
     /** Returns whether a column may get a temporary value: the final row overwrites or deletes that value, and no foreign key refers to the column. */
     private boolean mayChange(SinkRow row, TableColumn column) {
         int index = row.target().indexOf(column.name());
-        TableName table = row.target().table();
-        boolean isReferredTo = keys.keysOf(table).stream()
-                .anyMatch(
-                        key -> key.parent().equals(table) && key.parentColumns().contains(column.name()));
+        boolean isReferredTo = keys.to(row.target().table())
+                .anyMatch(key -> key.parentColumns().contains(column.name()));
         return !column.computed()
                 && !column.identity()
                 && !isReferredTo

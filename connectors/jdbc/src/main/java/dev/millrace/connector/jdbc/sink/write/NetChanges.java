@@ -30,7 +30,6 @@ final class NetChanges {
 
     private final ForeignKeys foreignKeys;
     private final Set<TableName> mirrored = new HashSet<>();
-    private boolean hasDeferrableKeys;
 
     /** The last table added. Most rows have the same table as the row before, so this spares a lookup in the set. */
     private @Nullable TableName lastAdded;
@@ -39,13 +38,12 @@ final class NetChanges {
         this.foreignKeys = foreignKeys;
     }
 
-    /** Marks a table as one whose changes {@link #of} reduces. The table's foreign keys are read now, so that {@link #of} need not query the database. */
+    /** Marks a table as one whose changes {@link #of} reduces. */
     void addMirrored(TableName table) {
-        if (!table.equals(lastAdded) && !mirrored.contains(table)) {
-            hasDeferrableKeys |= foreignKeys.of(table).stream().anyMatch(ForeignKey::deferrable);
+        if (!table.equals(lastAdded)) {
             mirrored.add(table);
+            lastAdded = table;
         }
-        lastAdded = table;
     }
 
     void forget() {
@@ -54,35 +52,22 @@ final class NetChanges {
         foreignKeys.forget();
     }
 
-    boolean isParent(TableName table) {
-        return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table));
-    }
-
     /** Returns whether a cascading delete comes before a write. The cascade would remove children that the write is meant to keep or to move. */
     boolean cascadesBeforeWrite(List<SinkRow> rows) {
         return rows.stream()
-                .dropWhile(row -> !isDelete(row) || !hasCascade(row.target().table()))
+                .dropWhile(row ->
+                        !isDelete(row) || !foreignKeys.hasCascade(row.target().table()))
                 .anyMatch(row -> !isDelete(row) && row.action() != SinkRow.Action.DELETE_AS_SPELLED);
-    }
-
-    boolean hasCascade(TableName table) {
-        return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table) && !key.restrictsDeletes());
     }
 
     boolean isMirrored(TableName table) {
         return mirrored.contains(table);
     }
 
-    int rankOf(TableName table) {
-        return foreignKeys.rankOf(table);
-    }
-
-    List<ForeignKey> keysOf(TableName table) {
-        return foreignKeys.of(table);
-    }
-
     boolean hasDeferrableKeys() {
-        return hasDeferrableKeys;
+        return mirrored.stream()
+                .flatMap(table -> foreignKeys.of(table).stream())
+                .anyMatch(ForeignKey::deferrable);
     }
 
     List<SinkRow> of(List<SinkRow> rows) {
@@ -95,7 +80,7 @@ final class NetChanges {
                     .add(row);
         }
         List<TableName> order = new ArrayList<>(byTable.keySet());
-        order.sort(Comparator.comparingInt(this::rankOf));
+        order.sort(Comparator.comparingInt(foreignKeys::rankOf));
         List<SinkRow> net = new ArrayList<>();
         List<SinkRow> lateDeletes = new ArrayList<>();
         for (TableName table : order) {
@@ -106,7 +91,7 @@ final class NetChanges {
             }
             if (!mirrored.contains(table) || changes.stream().noneMatch(NetChanges::isDelete)) {
                 net.addAll(changes);
-            } else if (isParent(table)) {
+            } else if (foreignKeys.isParent(table)) {
                 addOfParent(changes, net, lateDeletes);
             } else if (isNetted) {
                 changes.stream().filter(NetChanges::isDelete).forEach(net::add);

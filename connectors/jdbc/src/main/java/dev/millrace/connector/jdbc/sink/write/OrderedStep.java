@@ -7,7 +7,6 @@ import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.Item;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.RowException;
-import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.row.ValueStatements;
@@ -117,13 +116,12 @@ final class OrderedStep {
     private boolean needsTrials;
 
     OrderedStep(SinkStep step, StepAttempts owner, StepWriter writer, SinkParts parts) {
-        RowRules rules = parts.config().rowRules();
         this.step = step;
         this.owner = owner;
         this.writer = writer;
         this.parts = parts;
-        this.interim = new InterimRows(parts.database().catalog(), parts.net());
-        this.replacesByKey = rules.primaryKey().usesRecordKey() && rules.action() == SinkRow.Action.UPSERT;
+        this.interim = new InterimRows(parts.database().catalog(), parts.foreignKeys());
+        this.replacesByKey = parts.config().rowRules().replacesByKey();
         // In a step that does not end at a position, the table must get the last good version of each row. This attempt
         // may skip that version in favor of a later one that proves bad, and must then start over.
         this.needsAllRows = !owner.isAtPosition();
@@ -338,11 +336,11 @@ final class OrderedStep {
     private int rankOf(SinkRow row) {
         TableName table = row.target().table();
         tables.add(table);
-        int depth = parts.net().rankOf(table);
+        int depth = parts.foreignKeys().rankOf(table);
         if (!isKeyedDelete(row)) {
             return depth;
         }
-        return parts.net().isParent(table) ? NO_RANK - depth : 0;
+        return parts.foreignKeys().isParent(table) ? NO_RANK - depth : 0;
     }
 
     private boolean isKeyedDelete(SinkRow row) {
@@ -353,7 +351,7 @@ final class OrderedStep {
         return replacesByKey
                 && row.action() == SinkRow.Action.DELETE
                 && !row.deletesByValues()
-                && parts.net().isParent(row.target().table());
+                && parts.foreignKeys().isParent(row.target().table());
     }
 
     private List<SinkRow> bySpelling(List<SinkRow> rows) {
@@ -475,7 +473,7 @@ final class OrderedStep {
      */
     boolean awaitsParents() {
         boolean writesAllTables = tables.stream()
-                .flatMap(table -> parts.net().keysOf(table).stream())
+                .flatMap(table -> parts.foreignKeys().of(table).stream())
                 .flatMap(key -> Stream.of(key.parent(), key.child()))
                 .allMatch(parts.database().terms()::hasTopic);
         return parts.badRecords().failTheTask() && !step.hasPlainInput() && writesAllTables;

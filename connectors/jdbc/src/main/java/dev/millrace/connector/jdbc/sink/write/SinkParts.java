@@ -34,6 +34,7 @@ public record SinkParts(
         long heldBytesMax,
         RowPreparer rows,
         Transactions transactions,
+        ForeignKeys foreignKeys,
         NetChanges net,
         Partitions partitions,
         WaitingRows waiting,
@@ -50,15 +51,15 @@ public record SinkParts(
             Tables tables,
             @Nullable SinkOffsets offsets,
             BadRecords badRecords) {
-        var waiting =
-                new WaitingRows(config.identity(), new ForeignKeys(database), config.patience(), heldBytesMax, clockMs);
+        var foreignKeys = new ForeignKeys(database, clockMs);
+        var waiting = new WaitingRows(config.identity(), foreignKeys, config.patience(), heldBytesMax, clockMs);
         var partitions = new Partitions(config, offsets, waiting, tables);
         var maker = new RowMaker(config.rowRules(), tables, config.dialect().types());
         Histories histories = config.keepsHistory()
                 ? new Histories(database, config.rowRules(), tables, partitions, InstantSource.system())
                 : null;
         var replacement = new Replacement(database, partitions.rowsToReplace(), tables, maker, config.batchSize());
-        var net = new NetChanges(new ForeignKeys(database));
+        var net = new NetChanges(foreignKeys);
         return new SinkParts(
                 database,
                 config,
@@ -66,11 +67,12 @@ public record SinkParts(
                 heldBytesMax,
                 new RowPreparer(database, tables, maker, net, waiting, replacement, histories),
                 new Transactions(database, config.batchSize(), histories),
+                foreignKeys,
                 net,
                 partitions,
                 waiting,
                 badRecords,
-                new CascadeGuard(database, net, badRecords, config),
+                new CascadeGuard(database, foreignKeys, net, badRecords, config),
                 replacement,
                 histories);
     }

@@ -102,7 +102,7 @@ public final class StepWriter {
     private boolean mayDeleteTooEarly(SinkRow row) {
         return (row.action() == SinkRow.Action.DELETE || row.action() == SinkRow.Action.DELETE_AS_SPELLED)
                 && (row.target().hasDeclaredKey()
-                        || parts.net().isParent(row.target().table()));
+                        || parts.foreignKeys().isParent(row.target().table()));
     }
 
     private static void giveUpIfDeleteIsEarly(boolean isDeleteTooEarly) {
