@@ -33,7 +33,6 @@ enum BrokenRule {
                 sendPart();
                 await();
                 transaction().commit();
-                parts.database().createTablesIn(null);
                 transaction = null;
             }
             void sendPart() {

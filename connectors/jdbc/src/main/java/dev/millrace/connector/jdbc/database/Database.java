@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
-import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Code;
@@ -75,16 +74,11 @@ public final class Database implements AutoCloseable {
     private final @Nullable String limits;
     private final long releaseAfterMs;
     private final TableTerms terms = new TableTerms();
+    private final NewTables newTables = new NewTables();
     private volatile boolean isLoading;
 
     /** The database's thread only. */
     private @Nullable LongTransaction longTransaction;
-
-    /** The last long transaction if it may create tables, until the task has committed it or rolled it back. */
-    private volatile @Nullable LongTransaction creating;
-
-    private boolean isCreatingTable;
-    private boolean isOfNewTable;
 
     private Database(ConnectionConfig config, int idleTimeoutMs, @Nullable Contact contact) {
         this.isWatched = contact != null;
@@ -177,7 +171,9 @@ public final class Database implements AutoCloseable {
     }
 
     private <T> T withHandle(HandleCallback<T, SQLException> work) {
-        // Once such a transaction has ended, it refuses all work, which would rely on its tables.
+        // A transaction that has created tables gets all work even after it has failed. It then refuses the work, which
+        // would rely on those tables.
+        LongTransaction creating = newTables.transaction();
         LongTransaction within = creating == null ? longTransaction : creating;
         return request(() -> within == null ? jdbi.withHandle(work) : within.run(work, true));
     }
@@ -243,36 +239,8 @@ public final class Database implements AutoCloseable {
         }));
     }
 
-    /** Has new tables created within an open transaction, so that they appear with their rows; null after its commit. */
-    public void createTablesIn(@Nullable LongTransaction transaction) {
-        creating = transaction;
-    }
-
-    /** Notes that the table of a topic has just been created. */
-    public void onCreated(String topic) {
-        if (creating != null && isCreatingTable) {
-            creating.newTopics.add(topic);
-        }
-    }
-
-    /** Notes that a table gets a row from a topic. A table with the rows of two topics can't follow the changes of just one. */
-    public void onRow(TableName table, String topic) {
-        if (creating != null) {
-            String first = creating.firstTopics.computeIfAbsent(table, _ -> topic);
-            if (!first.equals(topic)) {
-                creating.newTopics.removeAll(List.of(first, topic));
-            }
-        }
-    }
-
-    /** Returns whether the open transaction has created a table for this topic alone. No reader sees that table yet. */
-    public boolean isNew(String topic) {
-        return creating != null && creating.newTopics.contains(topic);
-    }
-
-    /** Names the topic whose table the next definitions concern; null for none. Those of a {@linkplain #isNew new} table run within its transaction. */
-    public void setTopic(@Nullable String topic) {
-        isOfNewTable = topic != null && isNew(topic);
+    public NewTables newTables() {
+        return newTables;
     }
 
     /** Returns the open {@link LongTransaction}, if there is one. For work on the database's thread. */
@@ -280,20 +248,9 @@ public final class Database implements AutoCloseable {
         return longTransaction;
     }
 
-    /** Marks the work that creates or adopts a table. See {@link #createTablesIn}. */
-    public void setCreatingTable(boolean isCreating) {
-        isCreatingTable = isCreating && creating != null && creating.newTables++ < LongTransaction.NEW_TABLES_MAX;
-    }
-
-    /** Registers the undoing of what the task remembers of such work. */
-    public void ifRolledBack(Runnable undo) {
-        Optional.ofNullable(creating).ifPresent(transaction -> transaction.undos.push(undo));
-    }
-
     /** Rolls back the {@link LongTransaction}, if one is open. */
     public void rollBack() {
-        Optional.ofNullable(creating).ifPresent(transaction -> transaction.undos.forEach(Runnable::run));
-        creating = null;
+        newTables.onRollback();
         startRequest(() -> {
                     endLongTransaction();
                     return true;
@@ -391,7 +348,8 @@ public final class Database implements AutoCloseable {
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {
-        if (creating != null && (isCreatingTable || isOfNewTable)) {
+        LongTransaction creating = newTables.transactionOfStatement();
+        if (creating != null) {
             return creating.start(work, true);
         }
         return thread.start(() -> {

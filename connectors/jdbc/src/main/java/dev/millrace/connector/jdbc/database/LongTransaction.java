@@ -1,22 +1,16 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.HandleConsumer;
 
 /**
- * A transaction that stays open between calls. Queries of its {@link Database} run within it. Any other transaction or definition rolls
- * it back first, since many databases would commit it; but see {@link Database#createTablesIn}. The public methods are for the task's thread, the others for the database's.
+ * A transaction that stays open between calls. Queries of its {@link Database} run within it. Any other transaction, and any statement that creates or alters a
+ * table, rolls it back first, since many databases would commit it. {@link NewTables} makes an exception to that. The public methods are for the task's thread,
+ * the others for the database's.
  */
 public final class LongTransaction {
     /** The transaction is rolled back, so its work has to start over. */
@@ -26,16 +20,9 @@ public final class LongTransaction {
         }
     }
 
-    /** Each new table holds several locks until the commit, and PostgreSQL has room for 6,400 by default. */
-    public static final int NEW_TABLES_MAX = 250;
-
     private final Database database;
     private final Handle handle;
     private volatile boolean isOpen = true;
-    final Deque<Runnable> undos = new ArrayDeque<>();
-    final Set<String> newTopics = new HashSet<>();
-    final Map<TableName, String> firstTopics = new HashMap<>();
-    int newTables;
 
     LongTransaction(Database database, Handle handle) {
         this.database = database;
@@ -59,6 +46,7 @@ public final class LongTransaction {
                         },
                         false)
                 .await();
+        database.newTables().onEnd();
     }
 
     <T> T run(HandleCallback<T, SQLException> work, boolean mayFail) throws SQLException {

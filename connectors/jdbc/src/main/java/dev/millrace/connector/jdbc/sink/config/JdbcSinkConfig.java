@@ -15,6 +15,7 @@ import dev.millrace.connector.jdbc.sink.waiting.Patience;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.verify.FormerRows;
@@ -250,11 +251,8 @@ public final class JdbcSinkConfig {
     }
 
     public TableName offsetsTable() {
-        try {
-            return TableName.of(settings.getString(SinkSettings.OFFSETS_TABLE), "");
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(SinkSettings.OFFSETS_TABLE, String.valueOf(e.getMessage()));
-        }
+        return SettingValues.read(
+                SinkSettings.OFFSETS_TABLE, () -> TableName.of(settings.getString(SinkSettings.OFFSETS_TABLE), ""));
     }
 
     /** Returns the time after which an idle transaction is rolled back; 0 for no limit. */
@@ -295,23 +293,18 @@ public final class JdbcSinkConfig {
     }
 
     private static void checkTable(String setting, String format) {
-        try {
-            TableName.of(format, "topic");
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(setting, String.valueOf(e.getMessage()));
-        }
+        SettingValues.read(setting, () -> TableName.of(format, "topic"));
     }
 
     private PrimaryKey primaryKey() {
         if (keepsHistory()) {
             return new PrimaryKey(PrimaryKey.Mode.RECORD_VALUE, List.of(History.KEY_HASH, History.FROM));
         }
-        try {
-            return new PrimaryKey(
-                    PrimaryKey.Mode.valueOf(upper(SinkSettings.PK_MODE)), settings.getList(SinkSettings.PK_FIELDS));
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(SinkSettings.PK_FIELDS, String.valueOf(e.getMessage()));
-        }
+        return SettingValues.read(
+                SinkSettings.PK_FIELDS,
+                () -> new PrimaryKey(
+                        PrimaryKey.Mode.valueOf(upper(SinkSettings.PK_MODE)),
+                        settings.getList(SinkSettings.PK_FIELDS)));
     }
 
     private List<Column> declared() {
@@ -330,11 +323,11 @@ public final class JdbcSinkConfig {
     }
 
     private static Schema type(String name) {
-        try {
-            return TypeNames.builder(name.toLowerCase(Locale.ROOT)).optional().build();
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(SinkSettings.SCHEMALESS_FIELDS, String.valueOf(e.getMessage()));
-        }
+        return SettingValues.read(
+                SinkSettings.SCHEMALESS_FIELDS,
+                () -> TypeNames.builder(name.toLowerCase(Locale.ROOT))
+                        .optional()
+                        .build());
     }
 
     /** Returns a function that tells which row a record changes. The caller closes it. */

@@ -1,9 +1,5 @@
 package dev.millrace.connector.jdbc.sink.row;
 
-import java.util.Objects;
-import org.apache.kafka.connect.sink.SinkRecord;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Signals that a record needs a change of its table, and that earlier records would not fit the changed table. The caller must write the earlier records first,
  * and then call {@link #alter}.
@@ -23,22 +19,11 @@ public final class AlterationException extends RuntimeException {
 
     private final transient Runnable alteration;
     private final Kind kind;
-    private transient @Nullable SinkRecord record;
 
     AlterationException(Kind kind, Runnable alteration) {
         super("a table must be altered", null, false, false);
         this.alteration = alteration;
         this.kind = kind;
-    }
-
-    /** Attaches the record that needs the alteration, as the worker has delivered it. */
-    public AlterationException of(SinkRecord delivered) {
-        record = delivered;
-        return this;
-    }
-
-    public SinkRecord record() {
-        return Objects.requireNonNull(record, "the record is not named yet");
     }
 
     public Kind kind() {

@@ -46,11 +46,11 @@ public final class Alterations {
     /** Creates the table of a shape if it is missing and the settings allow it. */
     void createIfMissing(Shape shape) throws RowException, ValueException {
         if (rules.creates() && tables.find(shape.table()) == null) {
-            database.setCreatingTable(true);
+            database.newTables().setCreating(true);
             try {
                 create(shape);
             } finally {
-                database.setCreatingTable(false);
+                database.newTables().setCreating(false);
             }
         }
     }
@@ -144,7 +144,7 @@ public final class Alterations {
         if (table == null) {
             throw Code.MISSING_TABLE.error("table {} was created and can't be found; see {table.name.format}", name);
         }
-        database.onCreated(shape.record().originalTopic());
+        database.newTables().onCreated(shape.record().originalTopic());
         tables.onUsed(table, shape.record());
         if (!groups.isEmpty()) {
             new KeyIndexes(database).create(table, groups);

@@ -239,7 +239,7 @@ public final class Tables {
     }
 
     private Catalog.Table findOrCreate(Shape shape, Provenance from) throws RowException, ValueException {
-        database.setCreatingTable(true);
+        database.newTables().setCreating(true);
         try {
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? alterations().create(shape) : found;
@@ -248,7 +248,7 @@ public final class Tables {
             described.onFound(from, shape.record(), table, isMirrored(shape.record()));
             return table;
         } finally {
-            database.setCreatingTable(false);
+            database.newTables().setCreating(false);
         }
     }
 

@@ -88,7 +88,7 @@ public final class TableNotes {
         String name = note.origin().name();
         TableNote before = own.put(name, note);
         if (!note.equals(before)) {
-            database.ifRolledBack(() -> own.compute(name, (same, undone) -> before));
+            database.newTables().ifRolledBack(() -> own.compute(name, (same, undone) -> before));
         }
         database.terms().put(note.name(), note.origin().topic());
     }

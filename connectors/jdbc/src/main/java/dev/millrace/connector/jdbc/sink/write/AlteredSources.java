@@ -134,7 +134,7 @@ final class AlteredSources {
             return true;
         }
         String cause = "its source has another " + (HeaderText.of(record, Mirror.REKEYED) == null ? "type" : "key");
-        return replace(record, keepsValues || database.isNew(topic) ? null : cause);
+        return replace(record, keepsValues || database.newTables().hasTableOf(topic) ? null : cause);
     }
 
     /**

@@ -107,7 +107,7 @@ final class BatchSteps {
                     .convert(
                             records,
                             false,
-                            alterations::add,
+                            (_, alteration) -> alterations.add(alteration),
                             (record, error) -> parts.badRecords().refuse(record, error, error),
                             item -> items.add(withoutReportedRow(item)));
         } catch (ConnectException e) {

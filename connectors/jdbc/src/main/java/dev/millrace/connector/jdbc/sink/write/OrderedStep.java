@@ -152,8 +152,8 @@ final class OrderedStep {
      * then converted again. Otherwise the step is split. The position matters because a source sends all rows again after such a change, and only a step that
      * ends at a position is sure to have them all.
      */
-    private void follow(AlterationException alteration) {
-        boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(alteration);
+    private void follow(SinkRecord record, AlterationException alteration) {
+        boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(record, alteration);
         parts.rows().forget();
         throw staysWhole
                 ? new RowPreparer.TablesChangedException()

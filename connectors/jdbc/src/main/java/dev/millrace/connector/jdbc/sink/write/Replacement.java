@@ -114,8 +114,8 @@ public final class Replacement {
         return !due.isEmpty() || altered.isActive();
     }
 
-    boolean follow(AlterationException alteration) {
-        return altered.follow(alteration, alteration.record());
+    boolean follow(SinkRecord record, AlterationException alteration) {
+        return altered.follow(alteration, record);
     }
 
     /** Returns whether {@link #absorbs} must see each record of a topic. */

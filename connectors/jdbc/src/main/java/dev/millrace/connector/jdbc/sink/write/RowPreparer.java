@@ -111,7 +111,7 @@ public final class RowPreparer {
     List<Item> prepare(
             List<SinkRecord> records,
             boolean isAtPosition,
-            Consumer<AlterationException> onAlteration,
+            BiConsumer<SinkRecord, AlterationException> onAlteration,
             BiConsumer<SinkRecord, RowException> onBad) {
         while (true) {
             List<Item> items = new ArrayList<>(records.size());
@@ -127,7 +127,7 @@ public final class RowPreparer {
     /**
      * Converts records of which some may not fit their tables. A column grows where a value needs it.
      *
-     * @param onAlteration takes each alteration that a record needs. That record and the later ones of its partition get no item
+     * @param onAlteration takes each record that needs its table altered. That record and the later ones of its partition get no item
      * @param onBad takes each record that makes no row
      * @param onItem takes the items in their order
      * @throws TablesChangedException if the records must be converted again
@@ -135,7 +135,7 @@ public final class RowPreparer {
     void convert(
             List<SinkRecord> records,
             boolean isAtPosition,
-            Consumer<AlterationException> onAlteration,
+            BiConsumer<SinkRecord, AlterationException> onAlteration,
             BiConsumer<SinkRecord, RowException> onBad,
             Consumer<Item> onItem) {
         Set<TopicPartition> altered = new HashSet<>();
@@ -148,7 +148,7 @@ public final class RowPreparer {
                     }
                 } catch (AlterationException e) {
                     altered.add(Progress.partition(record));
-                    onAlteration.accept(e);
+                    onAlteration.accept(record, e);
                 } catch (RowException e) {
                     checkTables();
                     growFor(record);
@@ -171,15 +171,13 @@ public final class RowPreparer {
 
     private void end() {
         rows.expect(List.of());
-        database.setTopic(null);
+        database.newTables().setTopic(null);
     }
 
     private Item itemOf(SinkRecord record, boolean isAtPosition) throws RowException {
-        database.setTopic(record.originalTopic());
+        database.newTables().setTopic(record.originalTopic());
         try {
             return new Item(record, rowOf(record, isAtPosition));
-        } catch (AlterationException e) {
-            throw e.of(record);
         } catch (ConnectException e) {
             checkTables();
             throw Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());
@@ -204,7 +202,7 @@ public final class RowPreparer {
             return null;
         }
         SinkRow row = rows.make(record);
-        database.onRow(row.target().table(), record.originalTopic());
+        database.newTables().onRow(row.target().table(), record.originalTopic());
         if (histories != null) {
             histories.onRecord(record, row.target().definition(), isAtPosition);
         }

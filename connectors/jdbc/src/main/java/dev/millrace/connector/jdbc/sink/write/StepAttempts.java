@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.write;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.database.NewTables;
 import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.offset.SinkOffsets;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
@@ -146,11 +147,10 @@ public final class StepAttempts {
         long newPartitions = batch.stream()
                 .filter(record -> record.originalKafkaOffset() == 0)
                 .count();
-        boolean mayBeLoad =
-                current.isOpenEnded() || (newPartitions > 0 && newPartitions <= LongTransaction.NEW_TABLES_MAX);
+        boolean mayBeLoad = current.isOpenEnded() || (newPartitions > 0 && newPartitions <= NewTables.COUNT_MAX);
         if (mayBeLoad && parts.config().dialect().altersInTransactions() && !replacement.isActive()) {
-            parts.database().createTablesIn(writer.transaction());
-            parts.database().ifRolledBack(parts.rows()::forget);
+            parts.database().newTables().createIn(writer.transaction());
+            parts.database().newTables().ifRolledBack(parts.rows()::forget);
         }
     }
 
@@ -177,12 +177,12 @@ public final class StepAttempts {
      * <p>In any other case the step restarts. Altering an older table in the open transaction would lock out its readers. With several partitions, records from
      * before the change could still come after the alteration.
      */
-    private void alterNewTable(AlterationException alteration) {
-        String topic = alteration.record().originalTopic();
-        if (parts.database().isNew(topic) && parts.partitions().hasOnePartitionOf(topic)) {
+    private void alterNewTable(SinkRecord record, AlterationException alteration) {
+        String topic = record.originalTopic();
+        if (parts.database().newTables().hasTableOf(topic) && parts.partitions().hasOnePartitionOf(topic)) {
             int before = replacement.followedChanges();
             hasAlteredNewTable = true;
-            if (replacement.follow(alteration) && replacement.followedChanges() > before) {
+            if (replacement.follow(record, alteration) && replacement.followedChanges() > before) {
                 throw new RowPreparer.TablesChangedException();
             }
         }

@@ -230,7 +230,6 @@ public final class StepWriter {
         try {
             if (transaction != null) {
                 transaction.commit();
-                parts.database().createTablesIn(null);
             }
         } catch (JdbiException e) {
             if (parts.database().kindOf(e).isOfRecord()) {

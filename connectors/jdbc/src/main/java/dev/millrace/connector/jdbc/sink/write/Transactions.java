@@ -102,7 +102,6 @@ public final class Transactions {
                 return null;
             } catch (JdbiException e) {
                 RowStatements.Sent failed = statements.takeFailed();
-                failedTable = failed == null ? null : failed.table();
                 SQLException failure = Database.cause(e);
                 FailureKind kind =
                         failure instanceof RowStatements.RefusedRowException ? FailureKind.ROW : database.kindOf(e);
@@ -118,6 +117,7 @@ public final class Transactions {
                             database.explain(e));
                     plain.add(failed.table());
                 } else {
+                    failedTable = failed == null ? null : failed.table();
                     throw e;
                 }
             }
