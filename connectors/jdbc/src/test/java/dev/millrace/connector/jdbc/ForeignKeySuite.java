@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
 import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.ArrayList;
@@ -94,6 +95,39 @@ abstract class ForeignKeySuite {
         feed.poll("customer", 9).drain();
         assertThat(sales()).containsExactly("1 7", "2 null");
         assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    /** Starts a sink that counts its tables' rows. It writes customer 1, and sale 1 then waits for customer 7. */
+    private void countWhileASaleWaits() {
+        createShop();
+        feed.worker.figures.setFreshness(Map.of());
+        feed.add("customer", "customer_id", 1).add("sale", "sale_id", 1, "buyer", 7);
+        feed.start(1, settings("upsert", "exactly.once", "true", "table.description", "true"));
+        feed.poll("customer", 1).poll("sale", 1).idle(WAIT_MS / 4);
+    }
+
+    @Test
+    void a_table_that_the_sink_empties_while_a_row_waits_needs_no_repair() {
+        countWhileASaleWaits();
+
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            feed.delete("customer", 1).poll("customer", 1).idle(WAIT_MS / 4);
+
+            assertThat(feed.worker.figures.rows()).containsEntry("customer", 0L);
+            assertThat(warnings.lines()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_table_that_a_user_empties_while_a_row_waits_needs_a_repair() {
+        countWhileASaleWaits();
+
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            sink.database.execute("DELETE FROM customer");
+            feed.idle(WAIT_MS / 4);
+
+            assertThat(warnings.lines()).singleElement().asString().contains("was emptied in the target");
+        }
     }
 
     @Test

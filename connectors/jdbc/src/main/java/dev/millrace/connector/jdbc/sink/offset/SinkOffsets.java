@@ -302,6 +302,16 @@ public final class SinkOffsets {
         return all.values().stream().allMatch(stored -> stored.waiting().isEmpty()) ? offsets : Map.of();
     }
 
+    /** Returns for each topic how many of its offsets the sink has dealt with: those before the stored offsets, except for the records that still wait. */
+    public Map<String, Long> progressByTopic() {
+        Map<String, Long> progress = new HashMap<>();
+        read().forEach((partition, stored) -> {
+            long next = Objects.requireNonNull(stored.offset()).next();
+            progress.merge(partition.topic(), next - stored.waiting().size(), Long::sum);
+        });
+        return progress;
+    }
+
     /** Notes waiting records in the transaction that moves the stored offsets past them. */
     void beginWait(Handle handle, List<SinkRecord> records) throws SQLException {
         if (records.isEmpty()) {

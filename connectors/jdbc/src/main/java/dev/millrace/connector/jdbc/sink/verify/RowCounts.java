@@ -10,8 +10,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Counts the rows of the sink's tables, using only a small share of the task's time. Each count is passed to {@link ForeignChanges}, which warns if another
@@ -42,7 +40,7 @@ final class RowCounts {
     private static final int UNCHANGED_PER_ROUND = 30;
 
     /**
-     * @param version the sum of the stored offsets of the table's topics at the time of the count
+     * @param version the progress of the table's topics at the time of the count; it grows by at least one for each written record
      * @param rows negative if unknown
      */
     record Count(long version, long rows, long atMs) {
@@ -63,7 +61,7 @@ final class RowCounts {
     private final LongSupplier clockMs;
     private final ForeignChanges changes;
     private final Map<TableName, Count> counts = new HashMap<>();
-    private Map<TopicPartition, Long> lastWritten = Map.of();
+    private Map<String, Long> lastProgress = Map.of();
     private long dueMs = Long.MIN_VALUE;
 
     RowCounts(Database database, SinkOffsets offsets, LongSupplier clockMs, ForeignChanges changes) {
@@ -77,10 +75,10 @@ final class RowCounts {
     Map<String, Long> update(Map<TableName, Set<String>> tables) {
         long startMs = clockMs.getAsLong();
         if (startMs >= dueMs) {
-            Map<TopicPartition, Long> written = offsets.written();
-            countOldest(tables, versionsAt(written), startMs + ROUND_MS_MAX);
-            int pausePerWork = written.equals(lastWritten) ? IDLE_PAUSE_PER_WORK : PAUSE_PER_WORK;
-            lastWritten = written;
+            Map<String, Long> progress = offsets.progressByTopic();
+            countOldest(tables, progress, startMs + ROUND_MS_MAX);
+            int pausePerWork = progress.equals(lastProgress) ? IDLE_PAUSE_PER_WORK : PAUSE_PER_WORK;
+            lastProgress = progress;
             dueMs = startMs + Math.min(PAUSE_MS_MAX, pausePerWork * (clockMs.getAsLong() - startMs));
         }
         Map<String, Long> rows = new HashMap<>();
@@ -92,13 +90,13 @@ final class RowCounts {
         return rows;
     }
 
-    private void countOldest(Map<TableName, Set<String>> tables, ToLongFunction<Set<String>> versions, long untilMs) {
+    private void countOldest(Map<TableName, Set<String>> tables, Map<String, Long> progress, long untilMs) {
         int unchanged = 0;
         for (TableName table : tables.keySet().stream()
                 .sorted(Comparator.comparingLong(each -> last(each).atMs))
                 .toList()) {
             Set<String> topics = tables.getOrDefault(table, Set.of());
-            long version = versions.applyAsLong(topics);
+            long version = versionOf(topics, progress);
             Count before = last(table);
             if (version == before.version && ++unchanged > UNCHANGED_PER_ROUND) {
                 continue;
@@ -106,8 +104,7 @@ final class RowCounts {
             long rows = database.unlessRefused(() -> count(table)).orElse(-1L);
             // If the table has shrunk, read the offsets again. Another task of this sink may have deleted rows during
             // the count, and those deletes must not be blamed on another program.
-            long versionAfter =
-                    rows < before.rows ? versionsAt(offsets.written()).applyAsLong(topics) : version;
+            long versionAfter = rows < before.rows ? versionOf(topics, offsets.progressByTopic()) : version;
             changes.check(table, topics, before, new Count(versionAfter, rows, clockMs.getAsLong()));
             counts.put(table, new Count(version, rows, clockMs.getAsLong()));
             if (clockMs.getAsLong() >= untilMs) {
@@ -116,11 +113,9 @@ final class RowCounts {
         }
     }
 
-    private static ToLongFunction<Set<String>> versionsAt(Map<TopicPartition, Long> offsets) {
-        Map<String, Long> written = new HashMap<>();
-        offsets.forEach((partition, next) -> written.merge(partition.topic(), next, Long::sum));
-        return topics -> topics.stream()
-                .mapToLong(topic -> written.getOrDefault(topic, 0L))
+    private static long versionOf(Set<String> topics, Map<String, Long> progress) {
+        return topics.stream()
+                .mapToLong(topic -> progress.getOrDefault(topic, 0L))
                 .sum();
     }
 
