@@ -393,11 +393,7 @@ abstract class DescribedCopySuite {
     void a_second_load_may_pass_through_rows_that_break_a_key() {
         source(SHOP);
         copy.run();
-        source(
-                "update customers set email = 'x@example.org' where id = 2;\nupdate customers set email = 'b@example.org' where id = 1;\n"
-                        + "update customers set email = 'a@example.org' where id = 2");
-        copy.source.offsets.clear();
-        copy.run();
+        loadSwappedEmails();
 
         assertThat(rows("select email from customers order by id")).containsExactly("b@example.org", "a@example.org");
         assertShopWorks();
@@ -407,6 +403,32 @@ abstract class DescribedCopySuite {
                         kind == TestDatabase.DUCKDB
                                 ? List.of("note: Left out in the target:\nindex orders_by_total")
                                 : List.of());
+    }
+
+    /** Loads the customers a second time, after the two have swapped their addresses. */
+    private void loadSwappedEmails() {
+        source("""
+                update customers set email = 'x@example.org' where id = 2;
+                update customers set email = 'b@example.org' where id = 1;
+                update customers set email = 'a@example.org' where id = 2""");
+        copy.source.offsets.clear();
+        copy.run();
+    }
+
+    @Test
+    void a_key_that_the_database_has_refused_to_drop_is_dropped_at_the_next_attempt() {
+        assumeConstraints();
+        assumeTrue(kind != TestDatabase.SQLITE, "SQLite drops a key that a foreign key needs");
+        source(SHOP);
+        copy.run();
+        target("create table letters (email varchar(40), foreign key (email) references customers (email))");
+        assertThatThrownBy(this::loadSwappedEmails).isInstanceOf(ConnectException.class);
+
+        target("drop table letters");
+        copy.write();
+
+        assertThat(rows("select email from customers order by id")).containsExactly("b@example.org", "a@example.org");
+        assertShopWorks();
     }
 
     @Test

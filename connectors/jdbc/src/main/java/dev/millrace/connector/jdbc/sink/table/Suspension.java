@@ -82,8 +82,8 @@ record Suspension(Statements statements, TableNotes notes) {
     }
 
     /**
-     * Drops the chosen constraints of the table whose note has this name, and records them as pending, so that they are added again later. A constraint that
-     * can't be dropped, as when the user has dropped it already, is removed from the note and is not added again.
+     * Drops the chosen constraints of the table whose note has this name, and records them as pending, so that they are added again later. If the database
+     * refuses to drop a constraint, the note keeps it for the next attempt. A constraint that the user has dropped already is forgotten, and not added again.
      */
     private boolean drop(String name, Predicate<Constraint> chosen) {
         TableNote note = notes.own().stream()
@@ -95,16 +95,18 @@ record Suspension(Statements statements, TableNotes notes) {
         if (added == null || all.isEmpty()) {
             return false;
         }
-        TableNote.Added kept = new TableNote.Added(
-                added.engine(),
-                added.constraints().stream().filter(chosen.negate()).toList());
         // Record the constraints as pending before dropping them, so that after a crash the next task adds them again.
         notes.put(withPending(note, added.engine(), all));
         List<Constraint> dropped = all.stream()
                 .filter(each -> statements.attempt(statements.engine().drop(note.name(), each)) == null)
                 .toList();
         LOG.info("drops until the end of the load: table={} constraints={}", note.name(), dropped.size());
-        notes.put(withPending(note.with(kept), added.engine(), dropped));
+        List<String> present = statements.read(note.name()).constraints().stream()
+                .map(Constraint::name)
+                .toList();
+        List<Constraint> kept = new ArrayList<>(added.constraints());
+        kept.removeIf(each -> dropped.contains(each) || (chosen.test(each) && !present.contains(each.name())));
+        notes.put(withPending(note.with(new TableNote.Added(added.engine(), kept)), added.engine(), dropped));
         return !dropped.isEmpty();
     }
 
