@@ -112,6 +112,30 @@ class RewindIT {
             }
             """;
 
+    /** A filter changes the numbers in the names of its internal topics. With the setting {@code discard}, it has no such topics. */
+    private static final String SHOPS = """
+            import dev.millrace.streams.*;
+
+            public class Shops implements Job {
+                record Sale(String shop, long item) {}
+
+                public Topology build(JobContext context) {
+                    var builder = new StreamsBuilder();
+                    String name = context.setting("name", "");
+                    var sales = builder.stream(name + "-in", Sale.class);
+                    sales.to(name + "-events");
+                    if (!context.setting("discard", "").isEmpty()) {
+                        return builder.build().discarding(context.setting("discard", "").split(" "));
+                    }
+                    if (context.setting("filter", "").equals("items")) {
+                        sales = sales.filter((key, sale) -> sale.item() > 0);
+                    }
+                    sales.groupBy((key, sale) -> sale.shop()).count().toStream().to(name + "-totals");
+                    return builder.build();
+                }
+            }
+            """;
+
     private static final String JOBS = """
             sources:
               in: {path: sales.csv, topic: NAME-in}
@@ -436,16 +460,58 @@ class RewindIT {
         server.connectWorker().worker().awaitTasksEnded("midway-sales");
         run(0, "verify midway");
 
-        String repartition = admin.listTopics().names().get().stream()
-                .filter(topic -> topic.startsWith("midway-") && topic.endsWith("-repartition"))
-                .findFirst()
-                .orElseThrow();
-        var settings = Map.<String, Object>of("bootstrap.servers", server.bootstrapServers());
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(repartition, "a", "{}")).get();
-        }
+        addUnreadRecord(repartitionTopicOf("midway"));
 
         assertThat(run(1, "verify midway")).contains("midway-sales is stopped, and has records yet to read");
+    }
+
+    private static String repartitionTopicOf(String pipeline) throws Exception {
+        return admin.listTopics().names().get().stream()
+                .filter(topic -> topic.startsWith(pipeline + "-") && topic.endsWith("-repartition"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void addUnreadRecord(String topic) throws Exception {
+        var settings = Map.<String, Object>of("bootstrap.servers", server.bootstrapServers());
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, "a", "{}")).get();
+        }
+    }
+
+    /** Runs {@link #SHOPS}, changes its settings, and stops it. The repartition topic of its first version then gets a record. */
+    private static void changeAndStop(String name, String settings) throws Exception {
+        Files.writeString(folder.resolve("Shops.java"), SHOPS);
+        Path file = Files.writeString(folder.resolve(name + ".csv"), ROWS);
+        String parts = """
+                sources: {in: {path: NAME.csv, topic: NAME-in, follow: true}}
+                jobs: {shops: {source: Shops.java, settings: {name: NAME, %s}}}
+                sinks: {db: {url: "jdbc:sqlite:NAME.db", from: [NAME-events]}}
+                """;
+        apply(name, parts.formatted("filter: none"));
+        run(0, "recompute " + name + " --yes");
+        String repartition = repartitionTopicOf(name);
+        String store = repartition.replace(name + "-shops-", "").replace("-repartition", "");
+        apply(name, parts.formatted(settings.replace("TOPICS", store + "-repartition " + store + "-changelog")));
+        Files.writeString(file, "d,4,2026-01-01T13:00:00Z\n", StandardOpenOption.APPEND);
+        eventually(() -> assertThat(rows(database(name), name + "_events")).hasSize(5));
+        run(0, "stop " + name + "-shops");
+        server.connectWorker().worker().awaitTasksEnded(name + "-shops");
+        addUnreadRecord(repartition);
+    }
+
+    @Test
+    void a_repartition_topic_that_keeps_its_earlier_name_is_still_an_input() throws Exception {
+        changeAndStop("renumbered", "filter: items");
+
+        assertThat(run(1, "verify renumbered")).contains("renumbered-shops is stopped, and has records yet to read");
+    }
+
+    @Test
+    void a_discarded_repartition_topic_is_no_input() throws Exception {
+        changeAndStop("discarded", "discard: TOPICS");
+
+        assertThat(run(0, "verify discarded")).doesNotContain("yet to read");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.operate.verify;
 
-import dev.millrace.connect.arrival.Backlog;
 import dev.millrace.connect.plan.Suspended;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.DeadLetter;
@@ -8,12 +7,15 @@ import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
-import dev.millrace.pipeline.job.StateSetting;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.await.PartWatch;
+import dev.millrace.streams.evolution.StateOutline;
+import dev.millrace.streams.evolution.TopicRole;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,16 +63,19 @@ final class JobGaps {
         return gaps;
     }
 
-    /** Takes the topics of a halted job from its commits, since its group has none for a global table. */
+    /** Looks only at the inputs in which a halted job has commits, since its group has none for a global table. */
     private boolean hasBacklog(DeployedPart job) {
-        Set<String> committed = worker.worker().cluster().committedTopics(Objects.requireNonNull(job.group()));
-        Backlog backlog = new PartWatch(context).backlog(job, committed.isEmpty() ? job::reads : committed::contains);
-        // The outline names the present repartition topics. The other commits are from an earlier topology.
-        String outline = StateSetting.jsonIn(job.config());
-        var ends = new HashMap<>(backlog.ends());
-        ends.keySet().removeIf(each -> !job.reads(each.topic()) && !outline.contains('"' + each.topic() + '"'));
-        try (var probe = worker.worker().committedReader()) {
-            return !backlog.isEmptyBefore(ends, probe);
+        String group = Objects.requireNonNull(job.group());
+        Set<String> committed = worker.worker().cluster().committedTopics(group);
+        var topology = worker.worker().cluster().partitions(StateOutline.topicOf(group)::equals);
+        try (var reader = worker.worker().committedReader()) {
+            // The job records its internal topics when it starts. Commits in any others are from an earlier topology.
+            Set<String> inputs = new HashSet<>(job.wiring().inputs());
+            for (byte[] roles : reader.newestValues(topology).values()) {
+                TopicRole.decode(new String(roles, StandardCharsets.UTF_8)).forEach(role -> inputs.add(role.topic()));
+            }
+            inputs.retainAll(committed.isEmpty() ? job.wiring().inputs() : committed);
+            return !new PartWatch(context).backlog(job, inputs::contains).isEmpty(reader);
         }
     }
 
