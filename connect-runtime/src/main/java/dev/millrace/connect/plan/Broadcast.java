@@ -21,8 +21,8 @@ public sealed interface Broadcast {
     /** Deletes the local state of a deleted job. */
     record DropState(String applicationId) implements Broadcast {}
 
-    /** Has the tasks of a sink commit their offsets now. */
-    record Commit(String connector) implements Broadcast {}
+    /** Has the tasks of a sink commit their offsets now. With {@code flushes}, they first write all that they hold, such as open files. */
+    record Commit(String connector, boolean flushes) implements Broadcast {}
 
     /** Tells that the web hook of a deployment may have changed. Workers don't follow the history topic. */
     record HooksChanged() implements Broadcast {}

@@ -34,7 +34,9 @@ public final class BroadcastRecords {
             return PlanRecords.entry(DROP_STATE, JSON.createObjectNode().put("application", drop.applicationId()));
         }
         if (broadcast instanceof Broadcast.Commit commit) {
-            return PlanRecords.entry(COMMIT, JSON.createObjectNode().put("connector", commit.connector()));
+            return PlanRecords.entry(
+                    COMMIT,
+                    JSON.createObjectNode().put("connector", commit.connector()).put("flush", commit.flushes()));
         }
         if (broadcast instanceof Broadcast.HooksChanged) {
             return PlanRecords.entry(HOOKS, JSON.createObjectNode());
@@ -63,8 +65,9 @@ public final class BroadcastRecords {
                     new Broadcast.DropState(parse(value).path("application").asText()));
         }
         if (value != null && key.equals(COMMIT)) {
-            return Optional.of(
-                    new Broadcast.Commit(parse(value).path("connector").asText()));
+            JsonNode json = parse(value);
+            return Optional.of(new Broadcast.Commit(
+                    json.path("connector").asText(), json.path("flush").asBoolean()));
         }
         return value != null && key.equals(HOOKS) ? Optional.of(new Broadcast.HooksChanged()) : Optional.empty();
     }

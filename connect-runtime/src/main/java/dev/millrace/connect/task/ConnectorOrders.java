@@ -10,6 +10,7 @@ public final class ConnectorOrders {
 
     private volatile boolean endExpected;
     private final AtomicLong commitRequests = new AtomicLong();
+    private volatile boolean lastRequestFlushes;
     private volatile @Nullable InputEnd inputEnd;
     private volatile boolean heldBack;
     private volatile @Nullable String lossRefusal;
@@ -60,8 +61,13 @@ public final class ConnectorOrders {
     }
 
     /** Has the sink's tasks on this worker commit. A busy task would do so only after its interval. */
-    public void requestCommit() {
+    public void requestCommit(boolean flushes) {
+        lastRequestFlushes = flushes;
         commitRequests.incrementAndGet();
+    }
+
+    public boolean lastRequestFlushes() {
+        return lastRequestFlushes;
     }
 
     public long commitRequests() {

@@ -184,7 +184,7 @@ public final class RunningWorker implements AutoCloseable {
             if (broadcast instanceof Broadcast.Restart restart) {
                 reconciler.restart(restart);
             } else if (broadcast instanceof Broadcast.Commit commit) {
-                reconciler.ledger(commit.connector()).orders().requestCommit();
+                reconciler.ledger(commit.connector()).orders().requestCommit(commit.flushes());
             } else if (broadcast instanceof Broadcast.DropState drop) {
                 jobState.drop(drop.applicationId());
             }

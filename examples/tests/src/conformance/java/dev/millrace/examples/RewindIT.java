@@ -514,6 +514,42 @@ class RewindIT {
         assertThat(run(0, "verify discarded")).doesNotContain("yet to read");
     }
 
+    /** Deploys a pipeline whose sink keeps its file open for a day. */
+    private static void applyPatientFileSink(String name, String sink) throws IOException {
+        Files.writeString(folder.resolve(name + ".csv"), ROWS);
+        apply(name, """
+                sources: {in: {path: NAME.csv, topic: NAME-in}}
+                jobs: {sales: {source: Sales.java, settings: {name: NAME}}}
+                sinks: {files: {%s, config: {rotate.idle.ms: 0}}}
+                """.formatted(sink));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"events", "totals"})
+    void a_recomputation_ends_with_finished_files(String topic) throws IOException {
+        String name = "finished-" + topic;
+        applyPatientFileSink(name, "path: NAME/out.csv, from: [NAME-" + topic + "]");
+
+        run(0, "recompute " + name + " --yes");
+
+        assertThat(Files.readAllLines(folder.resolve(name + "/out.csv"))).hasSize(topic.equals("events") ? 5 : 4);
+    }
+
+    @Test
+    void a_recomputation_fails_if_its_files_cannot_be_finished() throws IOException {
+        applyPatientFileSink("blocked", "path: NAME/out.csv, from: [NAME-events]");
+        var recompute = new OperationRequest(OperationRequest.Action.RECOMPUTE, "blocked", List.of(), false);
+        Predicate<String> blocksTheFile = line -> {
+            if (line.startsWith("waiting for blocked-files")) {
+                folder.resolve("blocked/out.csv/obstacle").toFile().mkdirs();
+            }
+            return false;
+        };
+
+        assertThatThrownBy(() -> attempt(new Recompute(), recompute, blocksTheFile))
+                .hasMessageContaining("blocked-files has failed, so the result is not complete");
+    }
+
     @Test
     void a_recomputation_does_not_wait_for_commits_in_a_global_table() throws IOException {
         Files.writeString(folder.resolve("global.csv"), ROWS);

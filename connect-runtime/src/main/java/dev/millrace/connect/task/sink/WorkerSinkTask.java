@@ -1,6 +1,7 @@
 package dev.millrace.connect.task.sink;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.connect.task.ConnectorOrders;
 import dev.millrace.connect.task.InputEnd;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TopicsInUse;
@@ -123,7 +124,13 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             changePaused(pause, nowMs);
         }
         boolean showsRecovery = !delivery.awaitsRetry() && vitals.takeEvidenceRequest() && offsets.areBehind();
-        long requests = settings.counters().ledger().orders().commitRequests();
+        ConnectorOrders orders = settings.counters().ledger().orders();
+        long requests = orders.commitRequests();
+        // A flush would publish an unfinished step, or replace a table by only some of its new rows.
+        boolean mayFlush = input.steps.step() == null && input.replaced.names().isEmpty();
+        if (requests != commitRequests && orders.lastRequestFlushes() && isDelivering() && mayFlush) {
+            delivery.flush();
+        }
         if (input.context.takeCommitRequest() || nowMs >= nextCommitMs || showsRecovery || requests != commitRequests) {
             commitRequests = requests;
             commit(nowMs);
@@ -135,7 +142,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (!input.context.wantsWholeTransactions() && isDelivering()) {
             delivery.completeWithoutStep(nowMs);
         }
-        InputEnd end = settings.counters().ledger().orders().inputEnd();
+        InputEnd end = orders.inputEnd();
         if (end != null && isDelivering() && input.steps.step() == null && !input.replaced.areUnderWay()) {
             approach(end, nowMs);
         }

@@ -352,6 +352,19 @@ class MirrorSinkTaskTest {
         assertThat(batches).containsExactly("1=a", "3=a", "t");
     }
 
+    @Test
+    void a_request_to_flush_is_ignored_while_a_replaced_topic_is_incomplete() {
+        wantsSteps = false;
+        start();
+        TableSinkContext.of(sink.context()).replace(Set.of("t"));
+        commit("1=a");
+
+        counters.ledger().orders().requestCommit(true);
+        commit("3=a");
+
+        assertThat(sink.calls).doesNotContain("flush");
+    }
+
     @Nested
     class WithPositions {
         /** Fills a batch. */

@@ -538,6 +538,22 @@ class WorkerSinkTaskTest {
         }
 
         @Test
+        void flushes_once_and_only_for_a_request_that_says_so() {
+            start();
+            arrive("1");
+            step();
+
+            counters.ledger().orders().requestCommit(false);
+            step();
+            assertThat(task.calls).doesNotContain("flush");
+
+            counters.ledger().orders().requestCommit(true);
+            step();
+            step();
+            assertThat(task.calls).containsOnlyOnce("flush");
+        }
+
+        @Test
         void commits_its_position_when_that_is_behind_a_transaction_marker() {
             start();
             arrive("1");

@@ -72,7 +72,7 @@ public final class PartWatch {
             context.worker().views().jobTasks(name).forEach(AbstractJobTask::requestCommit);
         } else if (nowMs >= nextCommitRequestMs.getOrDefault(name, nowMs)) {
             nextCommitRequestMs.put(name, nowMs + COMMIT_REQUEST_MS);
-            context.worker().writable().broadcast(new Broadcast.Commit(name));
+            context.worker().writable().broadcast(new Broadcast.Commit(name, false));
         }
         return pause(name);
     }

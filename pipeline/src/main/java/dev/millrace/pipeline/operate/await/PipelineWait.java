@@ -3,6 +3,7 @@ package dev.millrace.pipeline.operate.await;
 import dev.millrace.connect.arrival.Arrival;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
@@ -16,7 +17,6 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.OperationContext;
-import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.rows.contract.end.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,29 +41,24 @@ public final class PipelineWait implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PipelineWait.class);
 
-    /** A file sink that has read all records for so many pauses, and has not committed them, keeps them in open files. */
+    /** A file sink that has read all records for so many pauses, and has not committed them, keeps them in open files. The wait then has it finish those. */
     private static final int IDLE_PAUSES_MAX = 25;
 
     /** A part may retry without end, and the wait for it keeps other operations out. A database's restart is shorter. */
     private static final long RETRYING_MS_MAX = 30_000;
 
-    private static final String GOES_ON = "only its wait has ended, and the parts catch up by themselves";
-
     private final OperationContext context;
     private final ConnectWorker worker;
-    private final Suspension suspension;
     private final ClusterAdmin cluster;
     private final PartWatch parts;
     private final BoundedReader probe;
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, Long> retryingSinceMs = new HashMap<>();
 
-    /** @param suspension restarts the sinks that finish their files only at a stop */
-    public PipelineWait(OperationContext context, Suspension suspension) throws InterruptedException {
-        context.onCancel(Cancellation.atOnce(GOES_ON));
+    public PipelineWait(OperationContext context) throws InterruptedException {
+        context.onCancel(Cancellation.atOnce("only its wait has ended, and the parts catch up by themselves"));
         this.context = context;
         this.worker = context.worker();
-        this.suspension = suspension;
         this.cluster = worker.worker().cluster();
         this.parts = new PartWatch(context);
         this.probe = worker.worker().committedReader();
@@ -97,13 +92,13 @@ public final class PipelineWait implements AutoCloseable {
         int idle = 0;
         while (runs(name) && !hasArrived(part, reader, arrival)) {
             StatusDetails details = parts.pauseForCommit(part);
-            idle = writesFiles && details.current() && details.trouble() == null && Objects.equals(details.lag(), 0L)
-                    ? idle + 1
-                    : 0;
-            if (idle == IDLE_PAUSES_MAX) {
-                // A stop finishes the files, after the last commit.
-                suspension.restart(List.of(name), context, GOES_ON);
+            idle = writesFiles && details.current() && Objects.equals(details.lag(), 0L) ? idle + 1 : 0;
+            if (idle == 2 * IDLE_PAUSES_MAX && !warnings.isEmpty()) {
+                // Behind a halted part, the sink may never get the rest of a table that it has to replace as a whole.
+                warnings.add(name + " has not finished its files");
                 return;
+            } else if (idle > 0 && idle % IDLE_PAUSES_MAX == 0) {
+                worker.writable().broadcast(new Broadcast.Commit(name, true));
             }
         }
     }

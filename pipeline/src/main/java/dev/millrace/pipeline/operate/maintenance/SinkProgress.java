@@ -6,7 +6,6 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
-import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.pipeline.operate.await.PartWatch;
 import dev.millrace.pipeline.operate.await.PipelineWait;
 import dev.millrace.rows.connect.Mirror;
@@ -30,7 +29,7 @@ record SinkProgress(OperationContext context, String connector) {
             return true; // The run has processed all its input.
         }
         Stream<DeployedPart> jobs = upstream.stream().filter(part -> part.type() == ConnectorType.JOB);
-        try (var wait = new PipelineWait(context, new Suspension(context.worker(), "reload " + pipeline.name()))) {
+        try (var wait = new PipelineWait(context)) {
             for (DeployedPart reader : pipeline.inFlowOrder(Stream.concat(jobs, Stream.of(sink)))) {
                 wait.awaitArrival(reader);
             }

@@ -126,7 +126,7 @@ public final class Rewind {
     }
 
     private void awaitResult() throws InterruptedException {
-        try (var wait = new PipelineWait(context, suspension)) {
+        try (var wait = new PipelineWait(context)) {
             for (SourceReset source : extent.sources()) {
                 wait.awaitUntil(source.source().connector(), () -> source.isRead(worker));
             }
