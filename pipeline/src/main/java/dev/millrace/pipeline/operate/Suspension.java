@@ -75,19 +75,15 @@ public final class Suspension {
                 .toList());
     }
 
-    /**
-     * Stops connectors, and then {@linkplain #end ends} the suspension. A cancel waits until they have started again.
-     *
-     * @param note the state that a cancel leaves
-     */
-    public void restart(List<String> connectors, OperationContext context, String note) throws InterruptedException {
-        context.onCancel(Cancellation.atNextStep(note));
+    /** Stops connectors, and then {@linkplain #end ends} the suspension. A cancel waits until they have started again. */
+    public void restart(List<String> connectors, OperationContext context) throws InterruptedException {
+        context.onCancel(Cancellation.atNextStep(""));
         try {
             stop(connectors);
         } finally {
             end();
         }
-        context.onCancel(Cancellation.atOnce(note));
+        context.onCancel(Cancellation.atOnce(""));
     }
 
     private PlanCommand suspend(String connector, Map<String, String> notes) {

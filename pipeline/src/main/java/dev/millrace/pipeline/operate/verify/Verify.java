@@ -34,13 +34,13 @@ public final class Verify implements Operation {
             throws InterruptedException {
         var suspension = new Suspension(context.worker(), "verify " + request.name() + " --repair");
         // Starts the parts that an interrupted repair has left stopped.
-        suspension.restart(List.of(), context, "");
+        suspension.restart(List.of(), context);
         try (var first = new Inspection(request, context)) {
             var before = new Verdict(request.name(), first.compare());
             if (before.agree()) {
                 return first.withQueries(before).report();
             }
-            suspension.restart(context.isLive() ? first.partsToRestart() : List.of(), context, "");
+            suspension.restart(context.isLive() ? first.partsToRestart() : List.of(), context);
             context.runToEnd();
             return mend(() -> new Inspection(request, context), first, before, suspension);
         }
