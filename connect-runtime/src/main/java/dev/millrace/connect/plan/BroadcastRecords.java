@@ -1,8 +1,10 @@
 package dev.millrace.connect.plan;
 
 import static dev.millrace.connect.json.LenientJson.JSON;
+import static dev.millrace.connect.plan.PlanRecords.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.json.LenientJson;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,28 +24,20 @@ public final class BroadcastRecords {
     private BroadcastRecords() {}
 
     public static PlanRecords.Entry encode(Broadcast broadcast) {
-        if (broadcast instanceof Broadcast.Restart restart) {
-            return PlanRecords.entry(
-                    RESTART + restart.connector(),
-                    JSON.createObjectNode()
-                            .put("include-tasks", restart.includeTasks())
-                            .put("only-failed", restart.onlyFailed())
-                            .put("task", restart.task()));
-        }
-        if (broadcast instanceof Broadcast.DropState drop) {
-            return PlanRecords.entry(DROP_STATE, JSON.createObjectNode().put("application", drop.applicationId()));
-        }
-        if (broadcast instanceof Broadcast.Commit commit) {
-            return PlanRecords.entry(
-                    COMMIT,
-                    JSON.createObjectNode().put("connector", commit.connector()).put("flush", commit.flushes()));
-        }
-        if (broadcast instanceof Broadcast.HooksChanged) {
-            return PlanRecords.entry(HOOKS, JSON.createObjectNode());
-        }
-        var level = (Broadcast.LogLevel) broadcast;
-        return PlanRecords.entry(
-                LOGGER + level.logger(), JSON.createObjectNode().put("level", level.level()));
+        ObjectNode json = JSON.createObjectNode();
+        return switch (broadcast) {
+            case Broadcast.Restart restart ->
+                entry(
+                        RESTART + restart.connector(),
+                        json.put("include-tasks", restart.includeTasks())
+                                .put("only-failed", restart.onlyFailed())
+                                .put("task", restart.task()));
+            case Broadcast.DropState drop -> entry(DROP_STATE, json.put("application", drop.applicationId()));
+            case Broadcast.Commit commit ->
+                entry(COMMIT, json.put("connector", commit.connector()).put("flush", commit.flushes()));
+            case Broadcast.HooksChanged _ -> entry(HOOKS, json);
+            case Broadcast.LogLevel level -> entry(LOGGER + level.logger(), json.put("level", level.level()));
+        };
     }
 
     /** Returns the broadcast of a record; empty for a record of another kind. */

@@ -41,29 +41,23 @@ public final class PlanRecords {
     public record Entry(String key, byte @Nullable [] value) {}
 
     public static Entry encode(PlanEvent event) {
-        if (event instanceof ConnectorConfigured configured) {
-            return entry(CONNECTOR + configured.connector(), properties(configured.config()));
-        }
-        if (event instanceof ConnectorRemoved removed) {
-            return new Entry(CONNECTOR + removed.connector(), null);
-        }
-        if (event instanceof TargetStateSet set) {
-            ObjectNode state = targetState(set.target());
-            return entry(
-                    TARGET_STATE + set.connector(),
-                    set.suspended() == null ? state : state.set(SUSPENDED, mark(set.suspended())));
-        }
-        if (event instanceof TargetStateRemoved removed) {
-            return new Entry(TARGET_STATE + removed.connector(), null);
-        }
-        if (event instanceof TaskConfigured configured) {
-            return entry(TASK + configured.task(), properties(configured.config()));
-        }
-        if (event instanceof TasksCommitted committed) {
-            return entry(COMMIT + committed.connector(), JSON.createObjectNode().put("tasks", committed.count()));
-        }
-        TasksFenced fenced = (TasksFenced) event;
-        return entry(FENCING + fenced.connector(), JSON.createObjectNode().put("task-count", fenced.count()));
+        return switch (event) {
+            case ConnectorConfigured configured ->
+                entry(CONNECTOR + configured.connector(), properties(configured.config()));
+            case ConnectorRemoved removed -> new Entry(CONNECTOR + removed.connector(), null);
+            case TargetStateSet set -> {
+                ObjectNode state = targetState(set.target());
+                yield entry(
+                        TARGET_STATE + set.connector(),
+                        set.suspended() == null ? state : state.set(SUSPENDED, mark(set.suspended())));
+            }
+            case TargetStateRemoved removed -> new Entry(TARGET_STATE + removed.connector(), null);
+            case TaskConfigured configured -> entry(TASK + configured.task(), properties(configured.config()));
+            case TasksCommitted committed ->
+                entry(COMMIT + committed.connector(), JSON.createObjectNode().put("tasks", committed.count()));
+            case TasksFenced fenced ->
+                entry(FENCING + fenced.connector(), JSON.createObjectNode().put("task-count", fenced.count()));
+        };
     }
 
     private static ObjectNode properties(Map<String, String> config) {

@@ -84,19 +84,13 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
     }
 
     private static int status(Exception error) {
-        if (error instanceof RequestRefusedException refused) {
-            return refused.status();
-        }
-        if (error instanceof CodeException code) {
-            return code.status();
-        }
-        if (error instanceof WebApplicationException web) {
-            return web.getResponse().getStatus();
-        }
-        boolean ofTheCaller = error instanceof JsonProcessingException || error instanceof PluginNotFoundException;
-        return ofTheCaller
-                ? Response.Status.BAD_REQUEST.getStatusCode()
-                : Response.Status.INTERNAL_SERVER_ERROR.getStatusCode();
+        return switch (error) {
+            case RequestRefusedException refused -> refused.status();
+            case CodeException code -> code.status();
+            case WebApplicationException web -> web.getResponse().getStatus();
+            case JsonProcessingException _, PluginNotFoundException _ -> Response.Status.BAD_REQUEST.getStatusCode();
+            default -> Response.Status.INTERNAL_SERVER_ERROR.getStatusCode();
+        };
     }
 
     private static @Nullable String message(Exception error) {
