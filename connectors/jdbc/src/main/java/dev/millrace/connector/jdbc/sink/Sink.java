@@ -95,7 +95,7 @@ public final class Sink implements TableWriter {
     private final DescribedTables described;
     private final @Nullable TableReports reports;
 
-    /** The topics whose partition 0 is assigned to this task. This task alone adds indexes to the tables of these topics and reports on the tables. */
+    /** The topics whose partition 0 this task has. Only this task reports on their tables, and gives the tables their sources' indexes and constraints. */
     private final Set<String> ownTopics = new HashSet<>();
 
     /**
@@ -154,7 +154,7 @@ public final class Sink implements TableWriter {
     /**
      * Connects to the database.
      *
-     * @throws ConnectException in one line, when the database can't be used with these settings
+     * @throws ConnectException with a one-line message, if the database can't be used with these settings
      */
     public static Sink start(JdbcSinkConfig config, SinkTaskContext context, Contact contact, Host host) {
         Database database = Database.connect(config.connection(), config.idleTimeoutMs(), contact);
@@ -166,7 +166,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Changes the offsets that the sink stores in the database. A task resumes from these offsets, not from those that the worker has committed. */
+    /** Changes the offsets that an exactly-once sink stores in the database. Its tasks resume from these, not from the worker's committed offsets. */
     public static void alterOffsets(JdbcSinkConfig config, Map<TopicPartition, Long> offsets) {
         if (config.exactlyOnce()) {
             try (Database database = Database.connect(config.connection())) {
@@ -306,7 +306,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Writes all remaining records at the end of the input, and checks that the database has lost no commit. */
+    /** Writes all remaining records at the end of the input, checks for lost commits, and completes the tables with their indexes and constraints. */
     @Override
     public void finish() {
         checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
@@ -349,8 +349,8 @@ public final class Sink implements TableWriter {
     }
 
     /**
-     * Does the periodic work: checks for lost commits and new foreign keys, adds indexes, and reports on tables. If the database is unavailable, the work is left to the next check,
-     * so that an outage never fails an idle task.
+     * Does the periodic work: drops old cached foreign keys, checks for lost commits, adds indexes, and reports on tables. After a transient failure, the work
+     * is left to the next check, so that an outage does not use up the retries of an idle task.
      */
     private void check() {
         parts.foreignKeys().forgetIfOld();
@@ -416,7 +416,7 @@ public final class Sink implements TableWriter {
             partitions.reload();
             return true;
         } catch (JdbiException e) {
-            // There is still no connection, so the offsets in memory may be stale. That is safe: if a stored offset
+            // The database still fails, so the offsets in memory may be stale. That is safe: if a stored offset
             // differs, the next batch fails to update it, and the offsets are read again then.
             LOG.debug("offsets not reloaded: error={}", database.explain(e));
             return false;

@@ -17,19 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * One attempt to write the rows of a {@link WaitingRoom}. The caller holds the room's lock. For each row that can't be written, the attempt records the reason
- * in the row's state.
- */
+/** One attempt to write the rows of a {@link WaitingRoom}. It marks the rows that are blocked or refused. The caller holds the room's lock. */
 final class Attempt {
 
     private final WaitingRoom room;
     private final ForeignKeys foreignKeys;
     private final WaitingWriter writer;
 
-    /**
-     * The table rows for which a change has failed in this attempt. Later changes of these rows are skipped, so that the changes of one row keep their order.
-     */
+    /** The table rows for which a change has failed in this attempt. Their later changes are skipped, so that the changes of one row keep their order. */
     private final Set<WaitingRow.Identity> failed = new HashSet<>();
 
     Attempt(WaitingRoom room, ForeignKeys foreignKeys, WaitingWriter writer) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
 
-    /** The keys are kept for this many times as long as it took to read them, since a server with thousands of tables may need seconds to list them. */
+    /** The cached keys count as old after this multiple of the time that it took to read them, which may be seconds with thousands of tables. */
     private static final int KEEPING_FACTOR = 50;
 
     private final Database database;
@@ -49,7 +49,7 @@ public final class ForeignKeys {
         ranks.clear();
     }
 
-    /** Forgets keys that were read a while ago. A user may add a key at any time, and one with ON DELETE CASCADE refuses no row, so no failure would reveal it. */
+    /** Forgets the keys if they are old. A user may add a key at any time, and a new ON DELETE CASCADE causes no failure that would reveal it. */
     public void forgetIfOld() {
         if (clockMs.getAsLong() >= keptUntilMs) {
             forget();

@@ -21,8 +21,8 @@ public record Patience(long waitMs, Predicate<TableName> mayWrite) {
     /**
      * The times that decide whether a row has waited long enough.
      *
-     * @param sinceMs when it began to wait
-     * @param partitionMs when the last record of its partition arrived
+     * @param sinceMs when the row began to wait
+     * @param partitionMs when the last record of the row's partition arrived
      * @param connectorMs when the connector last got or wrote any record
      */
     record Activity(long sinceMs, long partitionMs, long connectorMs) {}

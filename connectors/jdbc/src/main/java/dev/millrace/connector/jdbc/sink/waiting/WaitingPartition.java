@@ -13,7 +13,7 @@ final class WaitingPartition {
     private final Map<WaitingRow.Identity, Integer> changes = new HashMap<>();
     long bytes;
 
-    /** When the last of its records was delivered. */
+    /** When the partition's last record was delivered. */
     long arrivalMs;
 
     /** Whether its waiting rows fill their share of the memory, so that further records are left in the topic for now. */

@@ -17,7 +17,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Holds a task's rows that wait because a foreign key blocks them. A waiting row does not hold up its partition: later records are still written, unless they
- * change the same table row. A task without waiting rows takes no lock. Task's thread only.
+ * change the same table row, or the partition's waiting rows fill their share of the memory. Task's thread only.
  */
 public final class WaitingRows implements AutoCloseable {
 
@@ -120,7 +120,7 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Runs work under the room's lock, so that no other task writes this task's waiting rows meanwhile. */
+    /** Runs work while no other task can write this task's waiting rows. It takes the room's lock only if this task has waiting rows. */
     public void whileUnchanged(Runnable work) {
         if (own.isEmpty()) {
             work.run();
@@ -132,8 +132,8 @@ public final class WaitingRows implements AutoCloseable {
     }
 
     /**
-     * Returns the most bytes of waiting rows that one partition may add. Without this limit, each of many tables could add a whole batch of waiting rows, and
-     * together they would fill the heap.
+     * Returns the most bytes of waiting rows that one partition may add at once. The limit applies only while the connector's waiting rows exceed their memory.
+     * Without it, each of many tables could add a whole batch of waiting rows, and together they would fill the heap.
      */
     public long bytesPerPartitionMax() {
         synchronized (room) {
@@ -141,7 +141,7 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns the partitions that have no memory for more waiting rows. A partition stays full until it is down to half of its share. */
+    /** Returns the partitions that have no memory for more waiting rows. A full partition stays full until its rows fit with half the memory limit. */
     @SuppressWarnings("MixedMutabilityReturnType")
     public Set<TopicPartition> full() {
         if (own.isEmpty()) {
@@ -159,10 +159,7 @@ public final class WaitingRows implements AutoCloseable {
         return full;
     }
 
-    /**
-     * Makes an attempt at the waiting rows, if one is due. The attempt writes the rows that are no longer blocked, and sets aside those that have waited long
-     * enough.
-     */
+    /** If an attempt is due, writes the unblocked rows of all tasks in the room, and sets aside this task's rows that are refused or overdue. */
     public void retry(WaitingWriter writer) {
         if (areStale) {
             remake(writer);
@@ -197,8 +194,8 @@ public final class WaitingRows implements AutoCloseable {
     }
 
     /**
-     * Gives each refused or overdue row of this task a last try, and sets its record aside if that fails. An overdue row is spared for now if the table that it
-     * waits for has overdue rows too. Its parent may be stuck behind those rows, and may get through once they are set aside.
+     * Gives each refused or overdue row of this task a last try, and sets its record aside if that fails. An overdue row is spared for now if it waits for
+     * another table that has overdue rows too, since its parent may be stuck behind those rows. If that would spare every overdue row, none is spared.
      */
     private void finish(List<WaitingRow> rows, WaitingWriter writer, long nowMs) {
         Set<WaitingRow> overdue =

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sorts waiting rows topologically: parents come before their children, and the changes of one row keep their order. If rows refer to each other in a cycle,
  * the cycle is broken at a deferrable foreign key. If it has none, it is broken at a nullable foreign key, whose columns are written as null first, and are
- * filled in after all rows are written.
+ * filled in after all rows are written. If it has neither, its rows keep waiting.
  */
 final class WriteOrder {
 

@@ -105,7 +105,7 @@ final class AlteredSources {
         return changes.containsKey(topic);
     }
 
-    /** Returns how many changes of source tables this step has followed. Each may have cost the step a restart. */
+    /** Returns how many times this step has adapted a table, not counting a plain rename. Each time may have cost the step a restart. */
     int followed() {
         return followed;
     }
@@ -181,7 +181,7 @@ final class AlteredSources {
         return stagingTables.begin(replaced.name(), change.causeToArchive);
     }
 
-    /** Returns a record's table if a staging table may take its place. */
+    /** Returns a record's table if a staging table may replace it; else null. */
     private Catalog.@Nullable Table replaceable(SinkRecord record) {
         Catalog.Table table;
         try {
@@ -232,7 +232,7 @@ final class AlteredSources {
                 || (showsChange && change.newKey != null);
     }
 
-    /** Notes that the step's last record for some key has made no row, so that {@link #areComplete} requires the record's partition to show the change. */
+    /** Notes that the step's last record for some key has made no row. See {@link Change#awaited}. A delete counts only if the source has a new key. */
     void onUnwritten(SinkRecord record) {
         Change change = changes.get(record.originalTopic());
         if (change != null && (change.newKey != null || !KeylessRows.isDelete(record))) {
@@ -241,9 +241,9 @@ final class AlteredSources {
     }
 
     /**
-     * Returns whether the step has written all rows of the changed tables again. It has not if a partition with skipped rows never shows the change, as when
-     * compaction has removed the change's first records. Nor has it if a staging table lacks more of the former rows than the step has deleted, as when other
-     * writers have added rows to the table.
+     * Returns whether the step has written all rows of the changed tables again. The result is false if a partition with skipped rows never shows the change,
+     * as when compaction has removed the change's first records. It is also false if a staging table with an unchanged key lacks more of the former rows than
+     * the step has deleted, as when other writers have added rows to the table.
      */
     boolean areComplete() {
         return changes.values().stream()

@@ -20,8 +20,8 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports bad records, which the sink can't write, to the worker. The worker turns them into dead letters. If the worker tolerates no errors, a bad record
- * fails the task instead.
+ * Reports the records that the sink can't write. The worker turns these bad records into dead letters. If the worker tolerates no errors, a bad record fails
+ * the task instead, or makes the task wait for a correction; see {@link #refuse}.
  */
 public final class BadRecords {
 

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Otherwise it becomes a series of smaller steps.
  *
  * <ul>
- *   <li>A batch that holds whole transactions of a source goes to {@link StepAttempts} first, which can find bad rows without committing a part of the batch.
+ *   <li>Unless rows are waiting, a batch with a source's transactions goes to {@link StepAttempts} first, which finds bad rows without a partial commit.
  *   <li>If the database refuses a row, the step is halved again and again until that row is alone. The row's record is then a bad record.
  *   <li>If a foreign key refuses a row, the rows of that step join the {@link WaitingRows}, and are tried again later.
  *   <li>If a record needs its table altered, the step ends before that record.
@@ -68,7 +68,7 @@ final class BatchSteps {
      * Returns when all records are committed, waiting, or set aside.
      *
      * @throws JdbiException when the database has failed; some records may have been written
-     * @throws ConnectException for a record that can't be written. Those before it are written, unless they are a source's transactions
+     * @throws ConnectException for a record that can't be written. The records before it are written, unless the batch has a source's transactions
      */
     void write(List<SinkRecord> batch) {
         int moved = 0;
@@ -129,7 +129,7 @@ final class BatchSteps {
         }
     }
 
-    /** A record that an earlier attempt has made a dead letter only moves the offset. */
+    /** Removes the item's row if an earlier attempt has made its record a dead letter. The item then only moves the stored offset. */
     private Item withoutReportedRow(Item item) {
         return parts.badRecords().isReported(item.record()) ? new Item(item.record(), null) : item;
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Keeps a mirror's deletes from cascading, by foreign keys of the target, to child rows that the mirror's source still has. Task's thread only. */
+/** Finds a mirror's deletes that would cascade to child rows that the source may still have. It blocks such a delete, or warns. Task's thread only. */
 final class CascadeGuard {
 
     private final Database database;

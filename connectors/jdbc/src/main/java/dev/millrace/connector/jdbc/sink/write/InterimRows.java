@@ -47,10 +47,7 @@ final class InterimRows {
         this.keys = keys;
     }
 
-    /**
-     * Returns a change that sets a row's nullable foreign key columns to null, so that the row refers to no parent. The list is empty if there is no such
-     * change.
-     */
+    /** Returns a change that sets a row's nullable foreign key columns to null, so that they refer to no parent; empty if no such change is possible. */
     List<Choice> withoutParents(SinkRow row) {
         Target target = row.target();
         boolean deletes = row.action() == SinkRow.Action.DELETE;
@@ -64,10 +61,10 @@ final class InterimRows {
     }
 
     /**
-     * Returns the changes that take a stored row's unique values away, so that other rows can have these values. The change is a delete if the row's upsert
-     * will restore all its columns, and no foreign key refers to its table. Otherwise each indexed column that may change is updated to a temporary value.
+     * Returns the changes that free a stored row's unique values for other rows. The row is deleted if its upsert will restore all its columns, and no foreign
+     * key refers to its table. Otherwise each column of a unique index gets a temporary value, where {@link #mayChange} allows it.
      *
-     * @param inAnyColumn whether to change the columns without an index too
+     * @param inAnyColumn whether to change the columns outside unique indexes too
      */
     @SuppressWarnings("MixedMutabilityReturnType")
     List<Choice> withoutUniqueValues(SinkRow row, boolean inAnyColumn) {
@@ -128,7 +125,7 @@ final class InterimRows {
                         key.child().equals(target.table()) && key.childColumns().contains(column.name()));
     }
 
-    /** Returns whether a column may get a temporary value: the final row overwrites or deletes that value, and no foreign key refers to the column. */
+    /** Returns whether a column may get a temporary value. The final row must overwrite or delete it, and no foreign key may refer to the column. */
     private boolean mayChange(SinkRow row, TableColumn column) {
         int index = row.target().indexOf(column.name());
         boolean isReferredTo = keys.to(row.target().table())

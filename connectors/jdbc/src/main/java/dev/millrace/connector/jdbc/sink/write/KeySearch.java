@@ -67,7 +67,8 @@ final class KeySearch {
     }
 
     /**
-     * Deletes the stored row that has all values of this row. If several stored rows are equal, it deletes one of them. Returns whether it has deleted a row.
+     * Deletes a stored row that has all values of this row, and returns whether it did. In a table without a key, it deletes only one of several equal rows,
+     * and none unless the table has more of them than {@link SinkRow#equalRows}.
      */
     static boolean deleteByValues(ValueStatements statements, SinkRow row) throws SQLException {
         var search = new KeySearch(statements, row.target());
@@ -166,8 +167,8 @@ final class KeySearch {
     }
 
     /**
-     * Updates the columns outside the key. It does not report rows that the table lacks, since drivers differ in what they count as updated. Use {@link #find}
-     * for that.
+     * Updates the columns outside the key, except for identity columns. It does not report rows that the table lacks, since drivers differ in what they count
+     * as updated. Use {@link #find} for that.
      */
     void update(List<SinkRow> rows) throws SQLException {
         List<String> key = target.identity();

@@ -52,7 +52,7 @@ final class NetChanges {
         foreignKeys.forget();
     }
 
-    /** Returns whether a cascading delete comes before a write. The cascade would remove children that the write is meant to keep or to move. */
+    /** Returns whether a cascading delete comes before a write. The cascade could remove children that the write is meant to keep or to move. */
     boolean cascadesBeforeWrite(List<SinkRow> rows) {
         return rows.stream()
                 .dropWhile(row ->
@@ -112,8 +112,8 @@ final class NetChanges {
 
     /**
      * Adds the changes of a table that foreign keys refer to. Its writes go to {@code net}. Its deletes go to {@code lateDeletes}, which run after the rows of
-     * all tables, since an earlier delete could cascade to children that are about to get another parent. A delete that is followed by a write of the same key
-     * is an exception: it keeps its place before an insert, and is dropped before any other write.
+     * all tables, since an earlier delete could cascade to children that are about to get another parent. If a write of the same key follows a delete, the
+     * delete is dropped, unless that write is an insert or the row has no key: then the delete keeps its place.
      */
     private static void addOfParent(List<SinkRow> changes, List<SinkRow> net, List<SinkRow> lateDeletes) {
         List<String> identity = changes.get(0).target().identity();
@@ -140,7 +140,7 @@ final class NetChanges {
      * Returns the rows in a form that is safe in a table that treats different spellings of a key as equal, such as 'a' and 'A'. Suppose that the source
      * deletes 'a' and inserts 'A', and that the sink runs the delete last. A plain delete of 'a' would then remove the new row 'A' and its children.
      *
-     * <p>So each write is followed by a {@code RESPELL}, which gives the stored key the spelling of that write. Each delete becomes a
+     * <p>So a write at risk is followed by a {@code RESPELL}, which gives the stored key the spelling of that write. A delete at risk becomes a
      * {@code DELETE_AS_SPELLED}, which finds only a key with exactly its own spelling.
      *
      * @param isAtRisk whether a row needs this treatment

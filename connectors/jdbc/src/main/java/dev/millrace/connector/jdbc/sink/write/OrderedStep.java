@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It goes over the step's rows in rounds. The first round only prepares the tables. The later rounds skip superseded rows, which are those that a later
  * record with the same key replaces. They write the other rows in groups that are called ranks, in this order: the deletes in tables that no foreign key refers
- * to; then the upserts, in parent tables before child tables; then the deletes in parent tables. If a unique or foreign key refuses a row, its
- * {@link InterimRows} are written, and a later round tries the row again.
+ * to; then the upserts, in parent tables before child tables; then the deletes in parent tables. If a unique or foreign key refuses a row,
+ * {@link #mayPassLater} decides whether a later round tries the row again, helped by {@link InterimRows}.
  *
  * <p>If the step's records fit into the memory, all rounds work on them there. Otherwise the worker delivers the remaining records again for each round. Task's
  * thread only.
@@ -44,8 +44,8 @@ final class OrderedStep {
     private static final int NO_RANK = Integer.MAX_VALUE;
 
     /**
-     * The most rounds in a row without progress, after which the refused rows of a rank are no longer waited for. One such round is not enough, since a row may
-     * be refused twice before interim rows have made room for it.
+     * After this many consecutive rounds without progress, the next rank begins despite refused rows. If there is no next rank, those rows get a final try. One
+     * such round is not enough, since a row may be refused twice before interim rows have made room for it.
      */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
@@ -283,8 +283,8 @@ final class OrderedStep {
     }
 
     /**
-     * Returns whether a delete must be put off because it would cascade to child rows, and the last round has had refused upserts. One of those upserts may be
-     * about to take over the unique value that the children refer to, and the children must then stay.
+     * Returns whether a delete must be put off because it would cascade to child rows, and the previous round has had refused upserts. One of those upserts may
+     * be about to take over the unique value that the children refer to, and the children must then stay.
      */
     private boolean cascadesTooEarly(SinkRow row) {
         return before.hasRefusedUpserts
@@ -406,7 +406,7 @@ final class OrderedStep {
         return refusal;
     }
 
-    /** Returns whether a refused row may succeed in a later round, after other rows are written. If so, it writes the row's {@link InterimRows}. */
+    /** Returns whether a later round should try a refused row again, and if so, makes room for the row. Throws if the step must be split or retried. */
     private boolean mayPassLater(SinkRow row, Refusal refusal) {
         if (!refusal.byForeignKey()
                 && refusal.kind() != FailureKind.DUPLICATE_KEY
@@ -445,8 +445,8 @@ final class OrderedStep {
     }
 
     /**
-     * Returns whether the table has a refused row's key in another spelling, such as 'a' for 'A'. If so, it adds an update of the stored key to
-     * {@link #respellings}, for {@link #makeRoom}.
+     * Returns whether a table with postponed deletes has a refused row's key in another spelling, such as 'a' for 'A'. If so, it adds an update of the stored
+     * key to {@link #respellings}, unless that map is full.
      */
     private boolean awaitsRespelling(SinkRow row) {
         TableName table = row.target().table();
@@ -480,8 +480,8 @@ final class OrderedStep {
     }
 
     /**
-     * Returns whether this round is the last try for the refused rows of the present rank. In that try, interim rows change every column that they may, not
-     * only the indexed ones, since the catalog does not name the columns of an index on an expression such as {@code lower(mail)}.
+     * Returns whether one more round without progress reaches {@link #FUTILE_ROUNDS_MAX}. Interim rows then change every column that they may, not only those
+     * of unique indexes, since the catalog does not name the columns of an index on an expression such as {@code lower(mail)}.
      */
     private boolean isLastTry() {
         return futileRounds == FUTILE_ROUNDS_MAX - 1;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the batches that the worker delivers without a step, and groups them into steps, that is transactions, of its own. On Kafka's worker, these are all
- * batches. On Millrace's worker, they are the batches of topics without positions.
+ * batches. On Millrace's worker, they are the batches of topics without positions, and those of a step that was split.
  *
  * <p>Under load, several batches make one step, and the next step is gathered while the database commits the previous one. If such a step fails, this class
  * keeps its batches and the later ones. {@link #finish} then writes them one by one, through {@link BatchSteps}. Until {@link #finish} has returned, no other
@@ -51,7 +51,7 @@ public final class PutSteps {
         this.attempts = attempts;
     }
 
-    /** Adds a batch to the gathered step. Returns false without load, or if the batch can't be gathered; the caller then calls {@link #finish} and {@link #write}. */
+    /** Adds a batch to the gathered step, if there is load and the batch allows it. After false, the caller must call {@link #finish} and {@link #write}. */
     public boolean gather(List<SinkRecord> batch) {
         // A small batch between large ones is only the rest of a fetch, and does not end the load.
         int size = batches.isEmpty() ? Math.min(lastSize, batch.size()) : Math.max(lastSize, batch.size());

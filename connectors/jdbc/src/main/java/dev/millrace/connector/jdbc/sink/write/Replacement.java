@@ -30,10 +30,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the old rows of a topic that a reload or a recompute has started again. The old rows are listed in {@link RowsToReplace}. This class deletes them in
- * the step that brings the topic's new rows, before those are written, so readers see either the old rows or the new ones.
+ * Replaces the old rows of a topic that a reload or a recompute has started again. {@link RowsToReplace} lists the old rows. If the new rows come in a step
+ * that ends at a position, that step first deletes the old rows, so readers see either the old rows or the new ones. Otherwise the old rows are deleted in a
+ * separate transaction, with a warning.
  *
- * <p>If the new rows need other columns or another key, they go to a staging table that then replaces the table; see {@link StagingTables}. Task's thread only.
+ * <p>If the new rows need other columns or another key, and the table has only old rows, {@link StagingTables} rebuilds the table. Task's thread only.
  */
 public final class Replacement {
     private final Database database;
@@ -49,7 +50,7 @@ public final class Replacement {
     /** The topics of which the present step has had rows, and the topics whose old rows share a table with those rows. */
     private final Set<String> seen = new HashSet<>();
 
-    /** The topics whose old rows this step deletes. {@link #undeleted} has those of them whose old rows the present attempt has not deleted yet. */
+    /** The topics whose old rows this step deletes. Such a topic is also in {@link #undeleted} until the present attempt has deleted its old rows. */
     private final Set<String> due = new HashSet<>();
 
     private final Set<String> undeleted = new HashSet<>();
@@ -94,10 +95,7 @@ public final class Replacement {
         }
     }
 
-    /**
-     * Asks the worker to deliver the first records of each topic that has rows to replace in one step. If the worker can't do that, the old rows are deleted
-     * now.
-     */
+    /** Asks the worker for a single step with the first records of each topic that has rows to replace. If the worker declines, deletes the old rows now. */
     public void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
         if (!worker.replace(topics)) {

@@ -81,7 +81,7 @@ public final class RowPreparer {
      * Converts records to rows, and throws unless all of them fit their tables. A block of columnar records is converted as a whole where that is possible.
      *
      * @param isAtPosition whether the records' step ends at a position. If a source sends all rows of a table again, such a step has all of them
-     * @throws RowException for the first record that makes no row
+     * @throws RowException for the first record that can't be converted
      * @throws AlterationException for the first record that needs its table altered
      */
     WriteBuffer bufferOf(List<SinkRecord> records, boolean isAtPosition) throws RowException {
@@ -107,7 +107,7 @@ public final class RowPreparer {
         }
     }
 
-    /** Calls {@link #convert} until a conversion changes no table, and returns the items of that last one. */
+    /** Calls {@link #convert} until it throws no {@link TablesChangedException}, and returns the items of that last call. */
     List<Item> prepare(
             List<SinkRecord> records,
             boolean isAtPosition,
@@ -128,7 +128,7 @@ public final class RowPreparer {
      * Converts records of which some may not fit their tables. A column grows where a value needs it.
      *
      * @param onAlteration takes each record that needs its table altered. That record and the later ones of its partition get no item
-     * @param onBad takes each record that makes no row
+     * @param onBad takes each record that can't be converted, except for the deletes that {@link #isDeleteOfSource} lets the sink drop
      * @param onItem takes the items in their order
      * @throws TablesChangedException if the records must be converted again
      */
@@ -217,7 +217,7 @@ public final class RowPreparer {
         return rows.make(record);
     }
 
-    /** Returns whether a record is part of a source's transaction or of a query's commit, which readers must see as a whole. */
+    /** Returns whether a record comes from a mirror or is a query's delete. Such a record is part of a transaction that readers must see as a whole. */
     boolean isOfTransaction(SinkRecord record) {
         return tables.isMirrored(record) || isDeleteOfSource(record, false);
     }
@@ -251,7 +251,7 @@ public final class RowPreparer {
 
     /**
      * Checks after a failure whether a table's definition has changed since the sink has read it, and throws {@link TablesChangedException} if so. It asks the
-     * database at most once for each batch.
+     * database at most once for each conversion of a batch, or each call of {@link #allowTableCheck}.
      */
     void checkTables() {
         if (!tablesChecked) {
@@ -262,7 +262,6 @@ public final class RowPreparer {
         }
     }
 
-    /** Lets {@link #checkTables} ask the database once more, although no new batch has begun. */
     void allowTableCheck() {
         tablesChecked = false;
     }
@@ -303,9 +302,7 @@ public final class RowPreparer {
         waiting.onTablesChanged();
     }
 
-    /**
-     * Returns the table that could not be found, created or altered in the last failure, as the start of an error message; null if there was no such failure.
-     */
+    /** Returns and forgets the table that could not be found, created or altered, as the start of an error message; null if there was no such failure. */
     public @Nullable Text takeFailedTable() {
         String topic = failedTopic;
         failedTopic = null;

@@ -30,8 +30,7 @@ public final class StepAttempts {
 
     /**
      * The most restarts of a step before the task pauses and shows that it is retrying. A step restarts, for example, when a table changes or a row is set
-     * aside. Restarts that follow a source's new key or type don't count. After the pause, the step would need all of those restarts again, so a step with many
-     * such changes would never end.
+     * aside. Restarts for a source's new key or type don't count. They recur after each pause, so counting them could keep a step from ever ending.
      */
     private static final int RESTARTS_MAX = 20;
 
@@ -53,8 +52,8 @@ public final class StepAttempts {
     private boolean hasAlteredNewTable;
 
     /**
-     * Whether an attempt was given up, and its records are still uncommitted. If the worker delivers them again in a new step, streaming would fail in the same
-     * way, so that step goes straight to an {@link OrderedStep}.
+     * Whether an attempt was given up without a split, and its records are still uncommitted. If the worker delivers them again in a new step, streaming would
+     * fail in the same way, so that step goes straight to an {@link OrderedStep}.
      */
     private boolean needsOrder;
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes steps. A step is one database transaction that writes rows together with the offsets of their records. The writer gathers rows in a
- * {@link WriteBuffer} while the database works on the previous buffer. So if the database refuses a row, only a later call notices it. That call throws a
- * {@link GivenUpException}, and the caller must then call {@link #rollBack}. Task's thread only.
+ * {@link WriteBuffer} while the database works on the previous buffer. So if the database refuses a row, a later call may be the first to notice it. That call
+ * throws a {@link GivenUpException}, and the caller must then call {@link #rollBack}. Task's thread only.
  */
 public final class StepWriter {
 
@@ -190,7 +190,7 @@ public final class StepWriter {
         return refusal;
     }
 
-    /** Returns the step's transaction, which begins at the first call. */
+    /** Returns the step's transaction, which begins at the first call. Each call also does the work that must precede rows, such as deleting old rows. */
     LongTransaction transaction() {
         if (transaction == null) {
             transaction = parts.database().begin();
@@ -217,7 +217,7 @@ public final class StepWriter {
         }
     }
 
-    /** Ends a step whose rows are all sent. Returns null unless a deferred check refuses one of them. */
+    /** Commits a step whose rows are all sent. Returns the failure if a deferred check refuses a row; else null. */
     @Nullable
     JdbiException commit() {
         await();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the transactions that write rows, and tells the refusal of a row from a failure of the database. */
+/** Runs the transactions that write rows, and distinguishes a refused row from a failure of the database. */
 public final class Transactions {
 
     /** The database has refused one of a transaction's rows. */
@@ -126,8 +126,8 @@ public final class Transactions {
 
     /**
      * Starts a single attempt to write rows, without the retries of {@link #write}, and does not wait for it. The returned supplier waits for the attempt, and
-     * returns whether it has succeeded. The supplier throws only if the database is unavailable. After any other failure it returns false; the caller then
-     * writes the rows again through {@link #write} or {@link #run}, which handle that failure.
+     * returns whether it has succeeded. The supplier throws after a transient failure other than a conflict. After any other database failure, or if another
+     * task has moved the offsets, it returns false. The caller then writes the rows again through {@link #write} or {@link #run}.
      */
     BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows, Scope scope) {
         Database.Running running = start(offsets, rows, null, plainTables, scope);
@@ -164,7 +164,7 @@ public final class Transactions {
         });
     }
 
-    /** Returns the table in which the last transaction has failed, if any, as "table NAME: ". */
+    /** Returns and forgets the table in which the last transaction has failed, as "table NAME: ". The text is empty if the table is unknown. */
     public Text takeFailedTable() {
         TableName table = failedTable;
         failedTable = null;

@@ -1,2 +1,2 @@
-/** Owns the steps of the sink: transactions that have rows together with their offsets. Start at {@code StepWriter}. */
+/** Owns the steps of the sink: transactions that write rows together with their records' offsets. Start at {@code StepWriter}. */
 package dev.millrace.connector.jdbc.sink.write;
