@@ -147,8 +147,8 @@ public final class JdbcSinkConfig {
     }
 
     /**
-     * Returns whether the sink maintains the table {@code millrace_freshness}, which tells readers how current the data is. By default it does, except in a
-     * database that is a local file, such as SQLite. There the sink's writes to that table would conflict with readers' locks even while the sink is idle.
+     * Returns whether the table {@code millrace_freshness}, which tells readers how current the data is, is enabled. By default it is, except in a database
+     * that runs in the worker's process, such as SQLite. There the sink's writes to that table would conflict with readers' locks even while the sink is idle.
      */
     public boolean writesFreshness() {
         return Objects.requireNonNullElseGet(
@@ -177,7 +177,7 @@ public final class JdbcSinkConfig {
                 this::reads);
     }
 
-    /** Returns whether the sink subscribes to a topic. If its settings have neither a list nor a pattern of topics, any topic may be one of the sink's. */
+    /** Returns whether the sink subscribes to a topic. If the settings have neither a list nor a pattern of topics, the result is true for any topic. */
     private boolean reads(String topic) {
         String regex = Objects.toString(settings.originals().get(SinkTask.TOPICS_REGEX_CONFIG), "")
                 .strip();
@@ -218,7 +218,7 @@ public final class JdbcSinkConfig {
         return batchRows(settings.getInt(SinkSettings.BATCH_SIZE));
     }
 
-    /** Returns the most rows that are gathered for a transaction. */
+    /** Returns the number of rows at which a write buffer is full and is sent to the database. */
     public int bufferRowsMax(boolean areColumnar) {
         return batchRows(
                 areColumnar && dialect().types().keepsPlainValues() ? BUFFER_COLUMNAR_ROWS_MAX : BUFFER_ROWS_MAX);

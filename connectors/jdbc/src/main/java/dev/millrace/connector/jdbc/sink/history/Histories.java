@@ -52,7 +52,7 @@ public final class Histories {
     private final VersionRecords records;
 
     private final Map<TableName, Timeline.Times> times = new ConcurrentHashMap<>();
-    /** The topic whose steps write each table. */
+    /** By table, the first topic whose steps have written it in this task. A step of another topic must not write the same table. */
     private final Map<TableName, String> owners = new HashMap<>();
     /** The history tables that this task has written, each with the key columns of its source. */
     private final Map<TableName, List<String>> keys = new HashMap<>();
@@ -115,8 +115,8 @@ public final class Histories {
     }
 
     /**
-     * Registers a record before its row is sent to the database. If the sink has no stored offset for the record's topic, the topic's first record starts to
-     * renew the table: the step will end the current versions whose rows it does not contain.
+     * Registers a record before its row is sent to the database. If the sink has no stored offset for the record's topic and the table has rows, the topic's
+     * first record starts to renew the table (see the class comment). That happens only in a step that ends at a position ({@code isAtPosition}).
      */
     public void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
         String topic = record.originalTopic();
@@ -149,7 +149,7 @@ public final class Histories {
         return TimeUnit.MILLISECONDS.toMicros(clock.millis());
     }
 
-    /** Turns changes of rows into the deletes, updates and inserts of versions. It reads the stored versions, so it runs in the rows' transaction. */
+    /** Turns changes of source rows into the writes and deletes of versions. It reads the stored versions, so it runs in the rows' transaction. */
     public List<SinkRow> apply(ValueStatements statements, List<SinkRow> changes) throws SQLException {
         List<SinkRow> sent = new ArrayList<>();
         for (List<SinkRow> rows : changes.stream()
@@ -194,8 +194,8 @@ public final class Histories {
     }
 
     /**
-     * Adds two indexes to each history table that this task has written. The index on the key's hash and the version's end serves the sink's own lookups. The
-     * index on the source's key columns serves the table's readers. Call it outside a step.
+     * Adds up to two indexes to each history table that this task has written. The index on the key's hash and the version's end serves the sink's own lookups.
+     * The index on the source's key columns serves the table's readers. Call it outside a step.
      */
     public void addIndexes() {
         SearchIndexes indexes = tables.described().searchIndexes();

@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The statements for the versions in one table. They run in the transaction of the rows. */
+/** Reads and changes the versions in one history table, within the transaction that writes the rows. */
 final class HistoryTable {
     /**
      * The search for stored versions starts this much earlier than needed. SQLite compares times as text, and fractions of a second vary in length there, so
@@ -47,7 +47,7 @@ final class HistoryTable {
         this.columns = new HistoryColumns(table, dialect.types(), rules);
     }
 
-    /** Returns the deletes, updates and inserts that apply some changes to the stored versions. */
+    /** Returns the deletes and writes of versions that record these changes of source rows. The caller sends them to the database. */
     List<SinkRow> apply(List<SinkRow> rows, Timeline.Rules rules) throws SQLException {
         Map<String, Timeline<SinkRow>> timelines = new HashMap<>();
         Set<Version<SinkRow>> edited = new LinkedHashSet<>();
@@ -139,7 +139,7 @@ final class HistoryTable {
     }
 
     /**
-     * Ends the versions that are still {@link Version#UNCONFIRMED} at the time {@code micros}. A version may have begun after that time, if the source's clock
+     * Sets the end of each version that is still {@link Version#UNCONFIRMED} to {@code micros}. A version may have begun after that time, if the source's clock
      * is ahead. Such a version ends at its own start, so that its end is never before its start.
      */
     void endRenewal(long micros) throws SQLException {

@@ -18,11 +18,11 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Alters the columns that the sink has made when a mirror's source table changes in one of two ways: its key column is renamed, or a column gets another kind
- * of type, such as text in place of a number.
+ * Alters the columns that the sink has made, so that they follow a mirror's source table. It handles three changes in the source: the key column is renamed, a
+ * column gets another kind of type (such as text in place of a number), or a column is dropped.
  *
- * <p>After such a change the mirror sends all rows again, so a column that the sink adds is filled for the old rows too. This class never drops a value, and a
- * task may die after any of its statements without harm.
+ * <p>After a change of the key's name or of a type, the mirror sends all rows again, so a column that the sink adds is filled for the old rows too. This class
+ * never drops a value, and a task may die between any two of its statements.
  */
 public final class ChangedColumns {
 
@@ -42,8 +42,8 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the work that changes a column's type after the source's column has got another kind of type; null if no change is needed. Rows that were
-     * prepared for the old type can't be written after this work.
+     * Returns the work that changes a column's type after the source's column has got another kind of type; null if no change is needed, or if the sink has not
+     * made the column. Rows that were converted for the old type must be converted again after this work.
      *
      * @param own the source's definition of the column, if the sink uses the source's SQL types unchanged; else null
      */
@@ -77,8 +77,8 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the work that renames a table's primary key column after the source has renamed its key; null if no renaming is needed. Only a primary key of one
-     * column is renamed.
+     * Returns the work that renames a table's primary key column after the source has renamed its key; null if there is nothing to rename. The primary key must
+     * be a single column that the sink has made.
      *
      * @param name the name of the key column, according to an incoming row
      * @param fields the names of all fields of that row
@@ -135,7 +135,7 @@ public final class ChangedColumns {
                 .defineAll(handle -> Engine.execute(handle, statements.renaming(table, column.name(), name)));
     }
 
-    /** Drops the default of a column that the source has dropped, so that new rows don't get a value that the source never had. */
+    /** Removes the default of a column that the source table no longer has, so that new rows get null there. Warns if the database refuses. */
     public void removeDefault(TableName table, TableColumn column) {
         JdbiException refusal = statements.attempt(handle -> engine.removeDefault(handle, table, column));
         if (refusal != null) {

@@ -42,7 +42,7 @@ public final class ColumnGrowth {
      * @param isRefused whether the sink fails to convert the value to the column's present type
      * @param isChanged whether converting the value to the column's present type would change the value, for example by rounding
      * @param isBehind the result of {@link ColumnGrowth#isBehind} for the column
-     * @param definition the source's definition of the column, if the source is the same kind of database; else null
+     * @param definition the source's definition of the column, if the sink uses the source's SQL types unchanged; else null
      */
     public record Need(
             TableColumn column,
@@ -62,12 +62,12 @@ public final class ColumnGrowth {
     private final boolean isOn;
     private final Map<TableName, List<TableNote>> makers = new HashMap<>();
 
-    /** The tables and columns that could not grow. */
+    /** The columns that this task has failed to widen and does not try again, each as a list of table and column name. */
     private final Set<List<Object>> fixed = new HashSet<>();
 
     /**
-     * The source types that {@link #isBehind} must not warn about, as lists of table, column and type. A type is added when the column is widened from that
-     * type to another, or when the warning about the type has been given once.
+     * The source types that {@link #isBehind} does not warn about, each as a list of table, column name and type. These are the types that a column's source
+     * had before the column was widened, and the types that have caused one warning already.
      */
     private final Set<List<Object>> passedTypes = new HashSet<>();
 
@@ -114,7 +114,7 @@ public final class ColumnGrowth {
                 .orElse(null);
     }
 
-    /** Returns whether several sinks have written a table. */
+    /** Returns whether a table has more than one {@link TableNote}, as when several sinks have written the table. */
     public boolean isShared(TableName table) {
         return notes.all().filter(note -> note.name().equals(table)).count() > 1;
     }
@@ -133,8 +133,8 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Returns whether a column must be widened before any further value is written to it. That is the case when the source's column has got a wider type, or
-     * when the records' field has become text.
+     * Returns whether a column that may grow must be widened before any further value is written to it. If the sink uses the source's SQL types, that is when
+     * the source's column has got a wider type. Otherwise it is when the records' field is text and the column is not.
      *
      * <p>The sink can't wait until a value is refused, since the old type might accept a new value and misread it. For example, a date column might take the
      * text 01/02/2020 for a date.
@@ -201,7 +201,7 @@ public final class ColumnGrowth {
 
     /**
      * Replaces the placeholder {@link MadeColumn#ANNOUNCED} in a table's notes with the type that each such column really has. A column that does not exist is
-     * removed from the notes. A placeholder stays behind when a statement that adds or widens a column fails, or when the task dies meanwhile.
+     * removed from the notes. Call it after a statement that adds or changes a column, even if that statement has failed or its task has died.
      */
     void settle(TableName name) {
         for (TableNote note : notes.own(name)) {
@@ -250,8 +250,8 @@ public final class ColumnGrowth {
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
 
-        // A JSON column is widened only if the value would otherwise be rounded. It is not widened for a value at all
-        // if its type was copied from the source.
+        // A value widens a JSON column only if the column would change the value, and only if the column's type was not
+        // copied from the source.
         boolean needsMore = value != null
                 && (column.type().kind() == ColumnType.Kind.JSON
                         ? need.isChanged() && made.sourceType().isEmpty()
@@ -286,14 +286,14 @@ public final class ColumnGrowth {
                 && added.get();
     }
 
-    /** Returns the names of the user types that were made with these tables. */
+    /** Returns the names of the user-defined types, such as enums, that a sink has created for these tables. */
     static Set<String> typesOf(Stream<TableNote> tables) {
         return tables.flatMap(note -> Stream.ofNullable(note.made()))
                 .flatMap(made -> made.types().stream())
                 .collect(Collectors.toSet());
     }
 
-    /** Changes a column to {@code type}, which must hold all the column's values. If the database refuses, this method warns and returns false. */
+    /** Widens a column to {@code type}, or to a shorter text type if that is refused. If the database refuses the change, this warns and returns false. */
     boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         Optional.ofNullable(made(table, column)).ifPresent(made -> onMade(table, made.with(MadeColumn.ANNOUNCED)));

@@ -26,7 +26,7 @@ record ColumnSql(String start, String value, String required, List<Omitted> omit
      * Returns the possible declarations of a column that has a definition from its source. The first is closest to that definition. Later ones leave out parts
      * such as the collation or the default, in case the database refuses those parts.
      *
-     * @param own whether the source is the same kind of database, so that its SQL can be used here
+     * @param own whether the source's SQL may be used unchanged, which requires the same kind of database
      * @param plainType the type that the column would get without a definition
      */
     static List<ColumnSql> forms(

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Completes tables after their rows are loaded: it adds their indexes and constraints, and advances their sequences past the numbers that the rows use.
  *
- * <p>The load counts as over at the end of a finite input, or when no record has arrived for a long time. If records keep arriving at a low rate, only
- * non-unique indexes are added, since these can't refuse a row. Task's thread only.
+ * <p>The load counts as over at the end of a finite input, or when no record has arrived for {@link #ROUND_MS}. While records arrive at a low rate, the
+ * sequences are advanced and non-unique indexes are added, but the constraints that could refuse a row wait. Task's thread only.
  */
 public final class Completion {
 
@@ -34,7 +34,7 @@ public final class Completion {
 
     private static final long ROUND_MS = 30_000;
 
-    /** Up to so many records in {@link #ROUND_MS} count as a trickle, which indexes easily keep up with. */
+    /** The highest number of records per {@link #ROUND_MS} that counts as a low rate, at which non-unique indexes are added. */
     private static final long TRICKLE_RECORDS_MAX = 150_000;
 
     private final Statements statements;
@@ -46,7 +46,7 @@ public final class Completion {
     private final Sequences sequences;
     private final Set<TableName> withDeletes = new HashSet<>();
 
-    /** A table's constraints that are still to be added, and those that are added already. */
+    /** The progress of one table: {@code left} has the constraints still to add, and {@code added} has the added ones that can refuse rows. */
     private record Work(TableNote note, Catalog.Table table, List<Constraint> left, List<Constraint> added) {
 
         void onAdded(Constraint constraint, String name) {
@@ -81,7 +81,7 @@ public final class Completion {
     }
 
     /**
-     * Completes the tables if few or no records have arrived in the last period of {@link #ROUND_MS}. Call it regularly, between two transactions.
+     * Completes the tables if no records have arrived in the last {@link #ROUND_MS}, or partly if few have. Call it regularly, between two transactions.
      *
      * @param topics the topics whose tables get their indexes and constraints from this task
      */
@@ -107,8 +107,8 @@ public final class Completion {
     }
 
     /**
-     * Advances the sequences when the task stops, since an application may insert into the tables next. If the sink's own deletes have left a table empty, this
-     * method also records that in the table's note, so that the next start does not conclude that a user has emptied the table.
+     * Advances the sequences when the task stops, since an application may insert into the tables next. If this task has deleted rows and their table is empty,
+     * the table's note is marked as empty too, so that the next start does not conclude that a user has emptied the table.
      */
     public void onStop() {
         notes.own().forEach(note -> sequences.catchUp(note, !isComplete));
@@ -219,7 +219,7 @@ public final class Completion {
         }
     }
 
-    /** Adds a constraint under the first name that the database takes. If rows violate it, or its parent table is missing, it is tried again later. */
+    /** Adds a constraint under the first name that works. A constraint that fails stays pending only if rows violate it or its parent table is missing. */
     private void add(Work work, ConstraintSql sql, Constraint constraint, List<String> names) {
         Catalog.Table table = work.table();
         Catalog.Table parent = notes.own().stream()

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the statements that give a table its source's constraints.
  *
- * @param own whether the source is the same kind of database, so that its SQL can run here
+ * @param own whether the source's SQL may be used unchanged, which requires the same kind of database
  */
 record ConstraintSql(Engine engine, boolean own) {
 
@@ -63,7 +63,7 @@ record ConstraintSql(Engine engine, boolean own) {
         return engine.dialect().tooLong(name) == null ? name : cut;
     }
 
-    /** Returns the work that adds a constraint; null if this engine or table can't have it. */
+    /** Returns the work that adds a constraint; null if its statement can't be written, for example because the table lacks one of its columns. */
     @Nullable
     HandleConsumer<SQLException> addition(
             Constraint constraint, String name, Catalog.Table table, Catalog.@Nullable Table parent) {
@@ -74,7 +74,7 @@ record ConstraintSql(Engine engine, boolean own) {
         return statement == null ? null : handle -> Engine.execute(handle, statement);
     }
 
-    /** Returns whether a constraint loses an option of its source, such as COLLATE or DEFERRABLE, and so may refuse other rows here. */
+    /** Returns whether a constraint loses an option such as COLLATE or DEFERRABLE, so that it may not refuse the same rows as in the source. */
     boolean losesOptions(Constraint constraint) {
         return constraint.kind().refusesRows()
                 && ownSql(constraint) == null
@@ -158,7 +158,7 @@ record ConstraintSql(Engine engine, boolean own) {
         return "(" + engine.dialect().list(names) + ")";
     }
 
-    /** Returns the table's columns of these names; none if one is missing. */
+    /** Returns the table's columns with these names; an empty list if any of them is missing. */
     private static List<TableColumn> columns(List<String> names, Catalog.Table table) {
         List<TableColumn> found = table.columns(names);
         return found.size() == names.size() ? found : List.of();

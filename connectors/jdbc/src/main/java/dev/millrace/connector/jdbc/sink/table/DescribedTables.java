@@ -28,8 +28,8 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates tables from the definitions of their source tables. It stores a {@link TableNote} for each table, which says which connector has made the table and
- * for which topic. Task's thread only.
+ * Creates tables from the definitions of their source tables. For each table that the sink writes, it stores a {@link TableNote}, which says whether the sink
+ * has made the table, and which topic fills it. Task's thread only.
  */
 public final class DescribedTables {
 
@@ -40,8 +40,8 @@ public final class DescribedTables {
      * @param grows whether the columns that the sink has made may change
      * @param keepsSchemas whether a table that is named after its source table is placed in a schema with the name of the source's schema
      * @param keepsSql whether the SQL of types and defaults is copied unchanged when the source is the same kind of database
-     * @param keepsConstraints whether the source's constraints are copied. They hold only if the table has one row for each row of the source
-     * @param separatesKeys whether the sink may change a table's key. This requires that the notes are stored in the database, and that there is only one task
+     * @param keepsConstraints whether the source's unique keys, foreign keys and checks are copied. Non-unique indexes are copied in either case
+     * @param separatesKeys whether the sink may change a table's key, name or schema. This requires {@code exactly.once} and a single task
      * @param setting returns the table that the settings name for a topic
      * @param reads whether the sink reads a topic
      */
@@ -67,7 +67,7 @@ public final class DescribedTables {
     private final SearchIndexes searchIndexes;
     private final StagingTables stagingTables;
 
-    /** @param topicsBegun the topics of which the connector had written records before this task began */
+    /** @param topicsBegun the topics that had stored offsets when this task began; empty if the sink stores no notes in the database */
     public DescribedTables(Database database, TableNotes notes, Rules rules, Set<String> topicsBegun) {
         this.engine = database.dialect().engine();
         this.statements = new Statements(database, engine);
@@ -93,7 +93,7 @@ public final class DescribedTables {
         return stagingTables;
     }
 
-    /** Returns whether the connector had written records of a topic before this task began. */
+    /** Returns whether a topic had stored offsets when this task began. Always false if the sink stores no notes in the database. */
     public boolean isBegun(String topic) {
         return topicsBegun.contains(topic);
     }
@@ -102,7 +102,7 @@ public final class DescribedTables {
         return growth;
     }
 
-    /** Drops the constraints that the sink has given a table, until the load is over. Returns whether there were any. */
+    /** Drops the constraints that the sink has added to a table, until the load is over. Returns whether any was dropped. */
     public boolean suspendConstraints(TableName table) {
         return growth.maker(table) != null && new Suspension(statements, notes).suspend(table);
     }
@@ -142,7 +142,7 @@ public final class DescribedTables {
         }
     }
 
-    /** Returns whether this connector has created a table for a topic. */
+    /** Returns whether this connector has created a table for a topic, or has taken over a table that another connector has created for that topic. */
     public boolean isMadeFor(TableName table, String topic) {
         TableNote note = growth.maker(table);
         return note != null
@@ -166,14 +166,14 @@ public final class DescribedTables {
                 .toList();
     }
 
-    /** Returns whether a table is empty, and this connector has made it for a topic that it now writes from the beginning again. */
+    /** Returns whether a table is empty and {@linkplain #isMadeFor made for} a topic that had no stored offsets when this task began. */
     public boolean isCleared(TableName table, String topic) {
         return !topicsBegun.contains(topic) && isMadeFor(table, topic) && !statements.hasRows(table);
     }
 
     /**
-     * Renames a table to {@code NAME_old}, so that the next row creates a new table under the original name. Returns false, and does nothing, unless this
-     * connector has created the table for the topic.
+     * Renames a table to {@code NAME_old}, so that the next row creates a new table under the original name. Returns false, and does nothing, unless the table
+     * is {@linkplain #isMadeFor made for} the topic.
      */
     public boolean setAside(TableName table, String topic, String cause) {
         growth.forget();
@@ -211,7 +211,7 @@ public final class DescribedTables {
         return new EmptiedTables(statements, notes, rules.setting());
     }
 
-    /** Returns the origin of a record's table. {@code wanted} is the table that the settings name for it. */
+    /** Returns where a record comes from, and which table it is meant for. {@code wanted} is the table that the settings name for the record. */
     public Provenance provenance(TableName wanted, SinkRecord record) throws ValueException {
         DefinedTable found = rules.isOn() ? DefinedTable.in(record.valueSchema()) : null;
         DefinedTable defined = found != null && found.table().topic().equals(record.originalTopic()) ? found : null;
@@ -234,7 +234,7 @@ public final class DescribedTables {
     }
 
     /**
-     * Writes or updates the note of an existing table, before this task writes its first row to the table.
+     * Stores a note for an existing table if the note is missing or outdated. Call it before rows are written to the table.
      *
      * <p>Fails if the table has rows from a source table of the same name in another schema, since the rows of both sources would be mixed. A mirror is exempt,
      * because it deletes the former rows.
@@ -303,8 +303,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Warns that a table still has the rows that it got from a former topic. The new topic does not know those rows, so they may stay although they are
-     * outdated. Fails instead if neither the mirror nor the table has a key, since the new topic would then insert the same rows a second time.
+     * Warns that a table still has the rows that it got from a former topic. The new topic may never update or delete those rows, so they may be outdated.
+     * Fails instead if neither the mirrored source table nor this table has a key, since the new topic would then insert the same rows a second time.
      */
     private void checkFormerRows(Catalog.Table table, String former, String topic, boolean isKeylessMirror) {
         if (isKeylessMirror && table.primaryKey().isEmpty()) {
@@ -322,7 +322,7 @@ public final class DescribedTables {
                 Term.VERIFY);
     }
 
-    /** Returns whether the user has made a table, so that its columns stay as they are. */
+    /** Returns whether a table counts as made by the user. The sink does not drop NOT NULL from such a table to make a refused row fit. */
     public boolean isPrepared(TableName table) {
         List<TableNote> named = notes.own(table);
         return named.isEmpty()
@@ -341,7 +341,7 @@ public final class DescribedTables {
     /**
      * Creates a table.
      *
-     * @param plain creates it without any definition
+     * @param plain the fallback that creates the table from the record's schema alone, if the source's definition is missing, not used, or refused
      */
     public void create(Provenance from, NewTable table, Runnable plain) {
         if (!rules.isOn()) {
@@ -395,9 +395,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Renames the user types of a column that the sink has created earlier and whose composite definition has since changed in the source. This frees their
-     * names, so that the types can be created with the new definition. If the database refuses the renaming, this method ignores that, since creating the
-     * column then warns.
+     * Renames those of a column's composite types that the sink has created and that have since changed in the source. This frees their names, so that the
+     * types can be created again with the new definition. A refusal by the database is ignored.
      */
     private void setTypesAside(@Nullable ColumnDefinition column) {
         if (column != null
@@ -412,8 +411,8 @@ public final class DescribedTables {
         try {
             plain.run();
         } catch (JdbiException e) {
-            // Remove the note that was stored for the new table. The user may now create the table by hand, and the
-            // sink must not add the note's pending constraints to that table.
+            // After a permanent failure, remove the note that was stored for the new table. The user may create the
+            // table by hand, and the sink must not add the note's pending constraints to that table.
             TableNote announced = statements.database().isTransient(e) ? null : notes.of(from.wanted());
             if (announced != null) {
                 notes.remove(announced);
@@ -423,7 +422,7 @@ public final class DescribedTables {
     }
 
     /**
-     * Adds a column as the source defines it. If it has a constant default, the existing rows get that value, just as the source's rows did.
+     * Adds a column as the source defines it. A default is copied only if it is a constant, and the existing rows then get that value.
      *
      * @param plain the fallback if the source has no definition, or the database refuses it: adds the column with just its type
      */

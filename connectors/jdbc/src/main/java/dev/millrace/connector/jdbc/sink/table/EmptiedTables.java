@@ -17,11 +17,11 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the tables that have lost all their rows while the sink was stopped.
+ * Finds the tables that were emptied or dropped while the sink was stopped.
  *
  * <p>Every task checks the tables before it writes, since a table with new rows would no longer look emptied to the other tasks. The first task that finds an
- * emptied table does two things in one transaction: it marks the table as empty in its note, and it rewinds all partitions of the topic. The other tasks then
- * see the changed note and do nothing. So no task waits for another, and no second rewind writes rows twice.
+ * emptied table does two things in one transaction: it marks the table as empty in its note, and it rewinds the topic if {@link #find} allows that. The other
+ * tasks then see the changed note and do nothing. So no task waits for another, and no second rewind writes rows twice.
  */
 public final class EmptiedTables {
 
@@ -37,10 +37,10 @@ public final class EmptiedTables {
     }
 
     /**
-     * Warns of each emptied table of these topics, and rewinds the table's topic so that the rows are written again. The topic is not rewound if it has several
-     * tables, or if the table has no key. A table without a key may be a queue that its reader empties on purpose.
+     * Warns of each emptied or dropped table of these topics, and rewinds the table's topic so that the rows are written again. The topic is not rewound if it
+     * has several tables, or if the emptied table has no key. A table without a key may be a queue that its reader empties on purpose.
      *
-     * @param isContinued whether the sink has a stored offset for a topic. Without an offset, all records are written anyway
+     * @param isContinued whether the sink has a stored offset for a topic. Without an offset, there is neither a warning nor a rewind
      * @param rewrite resets a topic's stored offsets, in the given transaction
      */
     public void find(Set<String> topics, Predicate<String> isContinued, BiConsumer<Handle, String> rewrite) {
@@ -81,8 +81,8 @@ public final class EmptiedTables {
     }
 
     /**
-     * Returns whether a table has exactly the columns that the sink has made. In a database without table ids, this is the only way to tell the sink's table
-     * from a table that the user has created under the same name.
+     * Returns whether a table has exactly the columns that the sink has made. In a database without table ids, this test tells the sink's table from a table
+     * that the user has created under the same name.
      */
     private static boolean hasOnly(TableNote.Made made, Catalog.@Nullable Table table) {
         return table != null

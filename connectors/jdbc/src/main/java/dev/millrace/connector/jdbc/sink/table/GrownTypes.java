@@ -26,7 +26,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the type to which a column grows, so that it holds both its values and a new one. Numbers and times are compared as {@link TypeBounds}. */
+/** Chooses the type to which a column grows, so that the column holds both its present values and a new value. */
 final class GrownTypes {
     private static final Set<Kind> NUMBERS =
             EnumSet.of(Kind.BOOLEAN, Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
@@ -59,7 +59,7 @@ final class GrownTypes {
     }
 
     /**
-     * Returns the SQL of a wider type that holds both the column's present values and {@code value}; null if there is none.
+     * Returns the SQL of a wider type that holds both the column's present values and {@code value}; null if no suitable type is found.
      *
      * @param field the column that the sink would create for the value's field in a new table
      * @param value the value as a Java object
@@ -75,8 +75,8 @@ final class GrownTypes {
                 && !Set.of(Kind.JSON, Kind.UUID, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
-        // Text is the last candidate. A history table may always fall back to text, since it keeps old versions of
-        // rows, so its column must hold values of the old type as well as the new one.
+        // Text is the fallback. Any column of a history table may become text, since it must hold the old versions'
+        // values as well as values of the new type.
         boolean isOfHistory = keys.stream().anyMatch(key -> key.name().equals(History.KEY_HASH));
         if (isOfHistory || column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
@@ -101,13 +101,13 @@ final class GrownTypes {
 
     /**
      * Returns whether changing a column to the type {@code wider} would gain nothing, because the column already holds all values of that type. In SQLite the
-     * types' names must be equal too: NUMERIC and DECIMAL BLOB differ only by name here, but only DECIMAL BLOB keeps all digits of a long decimal.
+     * types' names must be equal too: NUMERIC and DECIMAL BLOB look the same to {@link #holds}, but only DECIMAL BLOB keeps all digits of a long decimal.
      */
     private boolean isSame(ColumnType wider, ColumnType column) {
         return holds(column, wider) && (!mixesTypes || wider.name().equalsIgnoreCase(column.name()));
     }
 
-    /** Returns a type for a column of numbers and a new number. Decimals never become floats; the last resort is a decimal of any scale. */
+    /** Returns a type for a numeric column that must also hold a new number. A decimal column never becomes a float. The fallback is a decimal of any scale. */
     private static Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
         boolean isWhole = column.kind() == Kind.WHOLE_NUMBER || column.kind() == Kind.BOOLEAN;
         if (value instanceof Double || value instanceof Float) {
@@ -130,8 +130,8 @@ final class GrownTypes {
     }
 
     /**
-     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. The lengths of binary types are ignored,
-     * since the database itself refuses a change that would cut a value.
+     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. Lengths are ignored for binary types, and for a change
+     * from another kind of type to text. It is left to the database to refuse a change that would cut a value.
      */
     boolean holds(ColumnType wide, ColumnType narrow) {
         Kind kind = narrow.kind();
@@ -186,8 +186,8 @@ final class GrownTypes {
     }
 
     /**
-     * Returns the range of a column's values. A whole number type is described as a decimal with enough digits, since whole number types come in any size. A
-     * type that is neither a number nor a date or time is described as text.
+     * Returns the range of a column's values. Whole numbers and booleans are described as decimals with enough digits. Any other type that is not a number,
+     * date or time is described as text.
      */
     private static TypeBounds boundsOf(ColumnType column) {
         return switch (column.kind()) {
@@ -207,7 +207,7 @@ final class GrownTypes {
         };
     }
 
-    /** Returns the bits of a whole number without its sign. */
+    /** Returns the number of bits in a whole number type, without the sign bit. A boolean counts as a signed byte. */
     private static int valueBits(ColumnType type) {
         return (type.kind() == Kind.WHOLE_NUMBER ? type.size() : Byte.SIZE) - 1;
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Creates an index on the key columns of a table that holds a query's result. Such a table has no primary key, because a GROUP BY column may be null.
+ * Creates an index on the key columns of a table that holds a query's groups. The sink gives that table no primary key, since a GROUP BY column may be null.
  *
  * <p>The index is unique if it covers the whole key. It is not unique if it has to shorten long values or leave columns out. The index's name contains a hash
  * of the key's column names, so that an index for another key can be recognized.
@@ -22,7 +22,7 @@ public final class KeyIndexes {
 
     private static final String PREFIX = "millrace_key_";
 
-    /** MySQL's limit for the columns of an index. */
+    /** The most columns in an index. This is MySQL's limit, and is applied in all databases. */
     private static final int COLUMNS_MAX = 16;
 
     private final Statements statements;
@@ -33,7 +33,7 @@ public final class KeyIndexes {
         this.dialect = database.dialect();
     }
 
-    /** Creates the index on a table's key, unless the table already has such an index or a primary key. Another task may try the same at the same time. */
+    /** Creates the index on a table's key, unless the table has a primary key or any index from this class. Another task may try at the same time. */
     public void create(Catalog.Table table, List<String> key) {
         if (hasKey(table)) {
             return;
@@ -73,7 +73,7 @@ public final class KeyIndexes {
         return own(table).anyMatch(name -> !name.startsWith(prefixOf(key)));
     }
 
-    /** Returns whether an upsert can find rows by these columns. */
+    /** Returns whether the primary key or a unique index has exactly these columns, as an upsert requires. */
     public boolean isUnique(Catalog.Table table, List<String> columns) {
         Set<String> key = Set.copyOf(columns);
         return key.equals(Set.copyOf(table.primaryKey())) || read(table).containsValue(key);

@@ -57,7 +57,7 @@ public final class KeySeparation {
         return refusal == null;
     }
 
-    /** Renames the copy that {@link #begin} has made of a column to that column's name. Returns whether there was a copy. */
+    /** Gives the temporary copy from {@link #begin} its final name, {@code column}. Returns whether there was such a copy. */
     boolean finish(TableName table, String column) {
         Catalog.Table found = statements.find(table);
         if (found == null || !found.columns().containsKey(copyOf(column))) {

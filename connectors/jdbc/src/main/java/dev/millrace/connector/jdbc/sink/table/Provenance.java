@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes where the records for one table come from.
  *
- * @param wanted the table that the settings name for the records
+ * @param wanted the table that the settings name for the records; during a rebuild, that table's staging table
  * @param topic the records' topic before any transform
- * @param defined the definition of the source's table; null unless the records come straight from that table's topic
+ * @param defined the definition of the source's table; null unless the sink uses table descriptions and the records come straight from that table's topic
  * @param own the sink's engine if the sink uses the source's SQL unchanged, which requires that both are the same kind of database; else null
  */
 public record Provenance(
@@ -24,12 +24,12 @@ public record Provenance(
         @Nullable DefinedTable defined,
         @Nullable Engine own) {
 
-    /** Returns the source's columns; none without definitions. */
+    /** Returns the source table's columns by name; empty if {@code defined} is null. */
     public Map<String, ColumnDefinition> columns() {
         return defined == null ? Map.of() : defined.columns();
     }
 
-    /** Returns a source's column with its complete type; null unless the sink uses the source's SQL. */
+    /** Returns a source column with its type from {@link Engine#wholeType}; null if there is no such column, or the sink does not use the source's SQL. */
     public @Nullable ColumnDefinition ownColumn(String name) {
         ColumnDefinition column = columns().get(name);
         return column == null || own == null || defined == null

@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds indexes so that the sink can find rows without scanning a whole table. Two kinds of tables get them: history tables, and tables without a key that the
- * sink has made and that receive many deletes.
+ * sink has made and that receive many deletes. A column store, such as DuckDB, gets no indexes.
  */
 public final class SearchIndexes {
 
     private static final Logger LOG = LoggerFactory.getLogger(SearchIndexes.class);
 
-    /** The number of deletes that are sampled in a table without a key. The column with the most distinct values in this sample then gets an index. */
+    /** The number of deletes that are sampled in a table without a key. Of the suitable columns, the one with the most distinct values then gets an index. */
     private static final int SAMPLE_ROWS = 200;
 
     private static final Set<ColumnType.Kind> UNFIT =
@@ -50,7 +50,7 @@ public final class SearchIndexes {
         this.growth = growth;
     }
 
-    /** Takes note of a row that is about to be deleted by its values. */
+    /** Adds a row that is about to be deleted to its table's sample. The row that completes the sample causes the index to be created. */
     public void onDelete(TableName table, List<TableColumn> columns, @Nullable Object[] values) {
         Sample sample = samples.computeIfAbsent(table, absent -> new Sample());
         if (sample.rows == SAMPLE_ROWS || statements.engine().dialect().isColumnStore()) {
@@ -73,7 +73,7 @@ public final class SearchIndexes {
         sample.rows++;
     }
 
-    /** Tries once to give a table an index on some fields. */
+    /** Creates an index on the columns of these fields. A task tries this only once for the same table and fields. */
     public void require(TableName name, List<String> fields) {
         if (fields.isEmpty()
                 || statements.engine().dialect().isColumnStore()

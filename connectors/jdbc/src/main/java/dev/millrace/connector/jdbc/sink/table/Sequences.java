@@ -50,7 +50,7 @@ final class Sequences {
         return !withoutSequences.contains(table);
     }
 
-    /** Moves the sequences of a table if they may be behind. An earlier task may have died before it moved them. */
+    /** Advances a table's sequences if new records may have overtaken them, or if this task has not yet done so, since an earlier task may have died. */
     void catchUp(TableNote note, boolean hasNewRecords) {
         boolean mayBeBehind = moved.add(note.name()) || (hasNewRecords && isWritten(note));
         Catalog.Table table = mayBeBehind && mayBeIn(note.name()) ? statements.find(note.name()) : null;

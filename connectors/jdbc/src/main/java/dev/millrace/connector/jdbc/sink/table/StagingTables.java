@@ -46,7 +46,7 @@ public final class StagingTables {
      * A rebuild that is in progress.
      *
      * @param rows the number of rows that the table had when the rebuild began
-     * @param causeToArchive the reason to keep a copy of those old rows; null if the sink has written all of them itself
+     * @param causeToArchive the reason to keep a copy of those old rows; if null, they are copied only if the table has gained rows during the rebuild
      */
     private record Rebuild(
             TableNote note, long rows, @Nullable String causeToArchive) {}
@@ -66,8 +66,8 @@ public final class StagingTables {
     }
 
     /**
-     * Begins to rebuild a table that the sink has made: from here on, the table's new rows go to its staging table. Returns false, and begins no rebuild, if
-     * the table has rows and a foreign key that the user has made refers to the table.
+     * Begins to rebuild a table that the sink has made: from here on, the table's new rows go to its staging table. The constraints that the sink has added are
+     * dropped first. Returns false, and begins no rebuild, if the table has rows and a foreign key still refers to it.
      */
     public boolean begin(TableName table, @Nullable String causeToArchive) {
         growth.settle(table);
@@ -118,10 +118,7 @@ public final class StagingTables {
         return written;
     }
 
-    /**
-     * If a newly created table is a staging table, excludes it from the database's own replication. A refusal is ignored, since the only cost is that the
-     * database writes more to its log.
-     */
+    /** If a new table is a staging table, excludes it from the database's own replication, where the database can do that. A refusal is ignored. */
     void onCreated(TableName table) {
         if (!destination(table).equals(table)) {
             statements.engine().unpublishing(table).ifPresent(statements::attempt);
@@ -230,7 +227,7 @@ public final class StagingTables {
                 database.catalog().orderedPrimaryKey(staging.name())));
     }
 
-    /** Returns the columns that stay NOT NULL, since no new row has a null in them. A column of the old primary key loses its NOT NULL with that key. */
+    /** Returns the NOT NULL columns outside the old primary key that allow null in the staging table, but hold no null there. They stay NOT NULL. */
     private Set<String> keptRequired(Catalog.Table table, Catalog.Table staging) {
         Set<String> kept = new HashSet<>();
         for (TableColumn column : table.columns().values()) {

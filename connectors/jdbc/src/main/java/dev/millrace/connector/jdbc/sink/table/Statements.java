@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs DDL statements that the database may refuse without failing the task, and builds the common ones. */
+/** Builds and runs DDL statements, and looks tables up. As a rule, a statement that the database refuses does not fail the task. */
 record Statements(Database database, Engine engine) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Statements.class);
@@ -59,7 +59,7 @@ record Statements(Database database, Engine engine) {
         return database.terms();
     }
 
-    /** Returns a free name for a table or column that is set aside. */
+    /** Returns an unused name under which a replaced table or column is kept, such as {@code NAME_old} or {@code NAME_old2}. */
     String oldName(String name, Predicate<String> isTaken) {
         String stem = (engine.dialect().tooLong(name + "_old999") == null ? name : "millrace") + "_old";
         String free = stem;
@@ -99,7 +99,7 @@ record Statements(Database database, Engine engine) {
         return forms.get(forms.size() - 1);
     }
 
-    /** Creates the user types of a column where it can, and returns the names of the new ones. */
+    /** Creates the missing user-defined types of a column, and returns their names; an empty list if the database refuses. */
     List<String> createTypes(ColumnDefinition column) {
         List<String> created = new ArrayList<>();
         boolean done = column.userTypes().isEmpty()
@@ -119,7 +119,7 @@ record Statements(Database database, Engine engine) {
         return database.catalog().find(table);
     }
 
-    /** Returns whether a table has rows. If the sink's database user may not read the table, the table is assumed to have rows. */
+    /** Returns whether a table has rows. If the database refuses the query, for example for lack of a privilege, the result is true. */
     boolean hasRows(TableName table) {
         return database.unlessRefused(() -> database.catalog().hasRow(table, "1 = 1"))
                 .orElse(true);

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drops the constraints that the sink has added to a table, until {@link Completion} adds them again.
+ * Drops the unique keys, foreign keys and checks that the sink has added to a table, until {@link Completion} adds them again.
  *
  * <p>This is needed when a table is loaded a second time. The new rows replace the old rows one by one, so for a while the table has a mix of both. That mix
  * may violate a unique or foreign key, even though the old rows alone and the new rows alone satisfy the key.
@@ -21,7 +21,7 @@ record Suspension(Statements statements, TableNotes notes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
 
-    /** Drops a table's added constraints, and returns whether there were any. The foreign keys go first, since they may need a unique key. */
+    /** Drops a table's added constraints, and returns whether any was dropped. Foreign keys from and to the table go first, as they may need a unique key. */
     boolean suspend(TableName table) {
         TableNote own = noteOf(table);
         if (own == null || own.addedConstraints().isEmpty()) {
@@ -31,7 +31,7 @@ record Suspension(Statements statements, TableNotes notes) {
         return drop(own.origin().name(), each -> true) || dropped;
     }
 
-    /** Drops the foreign keys from and to a column. Returns whether there was one. */
+    /** Drops the foreign keys that the sink has added from or to a column. Returns whether any was dropped. */
     boolean suspendOnColumn(TableName table, String column) {
         TableNote own = noteOf(table);
         return own != null && dropForeignKeys(own, columns -> columns.contains(column));
@@ -52,7 +52,7 @@ record Suspension(Statements statements, TableNotes notes) {
         return dropped;
     }
 
-    /** Drops the foreign keys to a table for good, and returns their names. */
+    /** Drops for good the sink's own foreign keys that refer to a table, including those that are still pending, and returns their names. */
     @SuppressWarnings("MixedMutabilityReturnType")
     List<String> removeKeysTo(TableName table) {
         TableNote parent = noteOf(table);

@@ -26,13 +26,13 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates one table from its source's definition, with as much of it as the database takes. Indexes and constraints would slow the
- * load, and are left for {@link Completion}.
+ * Creates one table from its source's definition, with as much of the definition as the database accepts. Indexes and constraints would slow the load, so they
+ * are left for {@link Completion}, except for the primary key and the constraints that the database can't add later.
  */
 final class TableCreation {
 
     /**
-     * The attempts to create the table, in order. {@code ALL} uses the source's whole definition. {@code TAKEN_COLUMNS} simplifies each column until the
+     * The attempts to create the table, in order. {@code ALL} stays closest to the source's definition. {@code TAKEN_COLUMNS} simplifies each column until the
      * database accepts it. {@code PLAIN_TABLE} also leaves out the table's options, its inline constraints, and the source's names for its key and sequences.
      */
     private enum Attempt {
@@ -52,18 +52,14 @@ final class TableCreation {
     private final List<String> types = new ArrayList<>();
     private final Map<String, ColumnSql> taken = new HashMap<>();
 
-    /**
-     * The parts of the definition that the last attempt has left out for good. {@link #later} has the constraints that are only put off until after the load.
-     */
+    /** The parts of the source's definition that the last attempt has left out for good. Constraints that are only postponed are in {@link #later}. */
     private final List<Omitted> omitted = new ArrayList<>();
 
     private final List<Constraint> later = new ArrayList<>();
 
     /**
-     * Prepares the table.
-     *
      * @param own whether the source's SQL is used as it is
-     * @param keepsConstraints whether the table has one row for each row of its source
+     * @param keepsConstraints whether the source's unique keys, foreign keys and checks are copied
      */
     TableCreation(Statements statements, NewTable table, DefinedTable defined, boolean own, boolean keepsConstraints) {
         this.statements = statements;
@@ -108,7 +104,7 @@ final class TableCreation {
         return types;
     }
 
-    /** Returns whether the table has the same name and schema as in its source, so that its sequences and its key can keep their names too. */
+    /** Returns whether the sequences and the key keep their names from the source. That requires the source's SQL, and the same table name and schema. */
     private boolean keepsNames() {
         return own
                 && defined.table().name().equals(table.name().table())
@@ -156,8 +152,8 @@ final class TableCreation {
     }
 
     /**
-     * Returns whether a column is a BIGINT UNSIGNED id from MySQL, that is, one with a sequence or in a foreign key. The caller declares such a column as a
-     * signed 64-bit integer. The full unsigned range would need a decimal column, and other databases can't give a decimal column a sequence.
+     * Returns whether a column is an unsigned 64-bit id (one with a sequence or in a foreign key) whose source SQL is not used. The caller declares such a
+     * column as a signed 64-bit integer. The full unsigned range would need a decimal column, which gets no sequence.
      */
     private boolean isUnsignedId(ColumnDefinition column) {
 
@@ -238,8 +234,8 @@ final class TableCreation {
     }
 
     /**
-     * Sorts the source's constraints into three groups. Those to add after the load go to {@link #later}, and those to leave out go to {@link #omitted}. The
-     * rest can only be declared within CREATE TABLE, and this method returns their clauses.
+     * Sorts the source's constraints, except for the table's primary key, into three groups. Those to add after the load go to {@link #later}, and those to
+     * leave out go to {@link #omitted}. The rest can only be declared within CREATE TABLE, and this method returns their clauses.
      */
     private List<String> sortConstraints(Attempt attempt) {
         later.clear();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param table the parts of the table's name
  * @param prepared whether the user has made the table. For a table that the sink wrote before it had a note, this is false and {@code made} is null
- * @param filled whether the table had rows when the sink last looked
+ * @param filled whether the table had rows when the sink last looked. For a staging table, whether it is ready to replace its table
  * @param stamp the hashes by which {@link TableStamps} detects changes by others; empty after the sink has changed the table, until it takes a new stamp
  */
 public record TableNote(
@@ -38,7 +38,7 @@ public record TableNote(
     /**
      * The parts of a table that the sink has made itself.
      *
-     * @param id the table's id from {@code Engine.tableId}, which changes when the table is dropped and created again
+     * @param id the table's id from {@code Engine.tableId}, which changes when the table is dropped and created again; empty if the database has none
      * @param types the user-defined types that the sink has created, each given by its {@code Engine.typeName} or by its id in the database
      * @param storeId the id that the table of offsets had when {@code id} was stored; empty if it is not known
      */
@@ -60,8 +60,8 @@ public record TableNote(
     /**
      * A column that the sink has made. If the column's actual type differs from {@code type}, the user has altered it, and it no longer counts as the sink's.
      *
-     * @param sourceType the type of the source's column, if the source is the same kind of database; else empty
-     * @param followed the last known type of the source's column, in any kind of database; empty after the sink has widened its own column
+     * @param sourceType the type of the source's column, if the sink uses the source's SQL types unchanged; else empty
+     * @param followed the last known type of the source's column, in any kind of database; empty if it is unknown, or the sink has just widened its column
      */
     public record MadeColumn(String name, String type, String sourceType, String followed) {
 
@@ -85,10 +85,10 @@ public record TableNote(
         static final Pending NONE = new Pending("", List.of(), List.of(), List.of());
     }
 
-    /** The constraints that the sink has added and that may refuse rows, with the names that they have got. */
+    /** The constraints that the sink has added and that may refuse rows, under their names in the target database. */
     public record Added(String engine, List<Constraint> constraints) {}
 
-    /** The last number that the source's sequence of a column has given. */
+    /** The last number that a column's sequence has issued in the source. */
     public record Last(String column, long number) {}
 
     public record Omitted(String kind, String name) {}

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the schema and the name of a described table, and moves or renames the table when its source is moved or renamed. Task's thread only. */
+/** Chooses a table's schema and name, and follows a source table that moves to another schema or is renamed in letter case. Task's thread only. */
 public final class TablePlaces {
 
     private final Statements statements;
@@ -36,7 +36,7 @@ public final class TablePlaces {
         present.clear();
     }
 
-    /** Returns the name of the table to which the records of this origin go. A table that the connector has begun to write keeps its schema and name. */
+    /** Returns the table to which these records go. If their note names an existing table, that table is kept, unless their source has changed schema. */
     public TableName place(Provenance from) {
         TableName wanted = from.wanted();
         DefinedTable defined = from.defined();
@@ -92,8 +92,8 @@ public final class TablePlaces {
     }
 
     /**
-     * Returns the work that makes a table of the sink follow its source table; null if there is nothing to do. The table is renamed if the source table's name
-     * has changed in letter case. It is moved if a mirror's source table is now in another schema.
+     * Returns the work that makes a table of the sink follow its source table; null if there is nothing to do, or the settings forbid it. The table is renamed
+     * if the source table's name has changed in letter case. It is moved if a mirror's source table is now in another schema.
      *
      * <p>Creating a new table would not do: a mirror sends only the differences from the rows that it has sent before, so the table must keep those rows.
      *

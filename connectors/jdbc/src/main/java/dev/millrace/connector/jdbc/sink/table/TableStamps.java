@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Detects that another user has truncated, replaced or altered a table, even while the sink was stopped.
+ * Detects that another user has altered a table, even while the sink was stopped. In some databases it also detects a truncated or replaced table.
  *
  * <p>For this purpose, a table's note has a stamp: the hashes of {@linkplain Engine#tableFacts facts} that changes of rows don't affect, such as the columns'
  * types. When the sink itself changes a table, it clears the stamp, so that its own change is not reported.
