@@ -1,18 +1,15 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 /**
- * Signals that a record needs a change of its table, and that earlier records would not fit the changed table. The caller must write the earlier records first,
- * and then call {@link #alter}.
+ * Signals that a record needs a change of its table that earlier records may not fit. The change is not made yet: the caller decides when to call
+ * {@link #alter}, for example after it has written the earlier records.
  */
 public final class AlterationException extends RuntimeException {
 
     /** The effect on the table's rows. */
     public enum Kind {
         RENAMES_TABLE,
-        /**
-         * A column gets a wider type, or the key's column gets a new name. The stored values stay. An earlier record that is written afterwards would undo the
-         * change.
-         */
+        /** A column gets a wider type, or the key's column gets a new name. The stored values stay. */
         KEEPS_VALUES,
         NEEDS_ALL_ROWS
     }

@@ -56,8 +56,8 @@ public final class Alterations {
     }
 
     /**
-     * Adds the columns that a source has described without sending a row, if the sink has made the table. This method skips a column that can't be added, so
-     * the error comes only with the first row that has the column.
+     * Adds the columns that a source has described without sending a row, if a sink has made the table or one of its columns. This method skips a column that
+     * can't be added, so the error comes only with the first row that has the column.
      */
     void addMissingColumns(Shape shape) throws RowException, ValueException {
         Catalog.Table table = tables.find(shape.table());
@@ -75,8 +75,8 @@ public final class Alterations {
     }
 
     /**
-     * Handles a row that the database has refused: drops NOT NULL from the columns that the row has no value for, if the settings allow it. Returns whether any
-     * column was changed.
+     * Handles a row that the database has refused: drops NOT NULL from the columns that would get null, if the settings allow it. Primary key and identity
+     * columns, and tables that the user has made, stay as they are. Returns whether any column was changed.
      */
     public boolean allowNulls(SinkRow row) {
         if (!tables.relaxes(row.target().table())) {

@@ -73,8 +73,8 @@ final class BlockMaker {
     }
 
     /**
-     * Returns the vector with an input's values; null if the input has no vector or its type is not primitive. That excludes a decimal with a variable scale,
-     * which is a single value in the table, but a struct of several vectors in the batch.
+     * Returns the vector with an input's values; null if the input has no vector or its type is not primitive. For example, a decimal with a variable scale is
+     * not primitive: it is a single value in the table, but a struct of several vectors in the batch.
      */
     private static @Nullable ColumnVector vector(Shape.Input input, ColumnarSinkRecords records) {
         return input.schema() != null && input.schema().type().isPrimitive()

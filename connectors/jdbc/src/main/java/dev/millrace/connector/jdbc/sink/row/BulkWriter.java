@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Writes many rows in a way that is specific to one database, and faster than plain SQL statements. Each task has one writer.
+ * Writes many rows in a way that is specific to one database, and faster than plain SQL statements.
  *
  * <p>A writer needs no savepoint, since the sink rolls the whole transaction back after a failure. If the database has refused a row, the sink finds that row
- * by writing smaller and smaller halves of the batch. After any other failure that is not transient, the sink writes that table with plain statements.
+ * itself. If {@link #write} or {@link #writeColumns} fails for another reason that is not transient, the sink tries plain statements for that table.
  */
 public interface BulkWriter {
 
@@ -21,7 +21,7 @@ public interface BulkWriter {
      */
     boolean write(Connection connection, List<SinkRow> rows) throws SQLException;
 
-    /** Like {@link #write}, for rows in columnar form, whose keys may repeat. Returns false, without any change, if they must be written as single rows. */
+    /** Like {@link #write}, for rows in columnar form, whose keys may repeat. Returns false, and changes nothing, if the rows must go to {@link #write}. */
     default boolean writeColumns(Connection connection, ColumnarRows rows) throws SQLException {
         return false;
     }

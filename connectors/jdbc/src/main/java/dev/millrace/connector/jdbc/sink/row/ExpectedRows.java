@@ -38,7 +38,7 @@ public final class ExpectedRows {
 
     private static final ValueText OWN_TEXT = ValueText.plain(ZoneOffset.UTC);
 
-    /** Tracks, for one table, the columns that the records so far have values for, and the key columns of the last record with a value. */
+    /** Tracks, for one table, the columns that the records so far have fields for, and the key columns of the last record with a value. */
     private static final class Written {
         final Catalog.@Nullable Table table;
         final Set<String> columns = new LinkedHashSet<>();
@@ -106,7 +106,7 @@ public final class ExpectedRows {
     }
 
     /**
-     * Returns a table with the columns that its records have had values for so far, or with all columns if there was no such record. Returns null if the table
+     * Returns a table with the columns that its records have had fields for so far, or with all columns if there was no such record. Returns null if the table
      * does not exist.
      */
     public @Nullable Target target(String name) {

@@ -62,7 +62,7 @@ public final class HistoryColumns {
         }
     }
 
-    /** Returns the driver's value for a time of a {@link Version}. */
+    /** Returns the driver's value for a time of a {@link Version}; null for {@link Version#OPEN}. */
     public @Nullable Object toDriver(long micros) {
         try {
             return values.fit(from.type(), History.TIME, micros == Version.OPEN ? null : History.timeOf(micros));

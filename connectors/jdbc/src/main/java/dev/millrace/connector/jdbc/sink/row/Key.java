@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The driver's values for the columns of a key. Numbers of different classes are equal by their values, as in SQL. */
+/** The driver's values for the columns of a key. Whole numbers and decimals are compared by their numeric value, so 1, 1L and the decimal 1.0 are equal. */
 public final class Key {
 
     private static final Object NULL = new Object();

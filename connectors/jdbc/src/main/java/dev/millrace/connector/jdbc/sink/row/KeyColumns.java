@@ -15,8 +15,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Chooses the columns for those parts of a record's key that have no name, as in the result of a job.
  *
- * <p>In a new table, a part shares the column of a field that has the same value, or else gets a column of its own. For example, a record with the key 7 and
- * the value {@code {id: 7}} stores its key in the column {@code id}. In an existing table, the parts go to the columns of the primary key, in their order.
+ * <p>In a new table, a part may share the column of a field that has the same value, or else gets its own column. For example, a record with the key 7 and the
+ * value {@code {id: 7}} stores its key in the column {@code id}. In an existing table, the parts go to the primary key's columns, by name or else by position.
  */
 final class KeyColumns {
 
@@ -61,7 +61,7 @@ final class KeyColumns {
         return Catalog.match(name, taken) == null ? name : PREFIX + name;
     }
 
-    /** Chooses for each part of the key a field that equals it in all rows of the batch, or else a column of its own. */
+    /** Chooses for each part of the key the column of a field that {@linkplain RepeatedKey repeats the part} in the batch, or else a column of its own. */
     List<Choice> byRows(SinkRecord first, boolean isNewTable) {
         var repeated = new RepeatedKey(first, isNewTable && isRevocable(first));
         batch.stream().filter(record -> record.topic().equals(first.topic())).forEach(repeated::observe);

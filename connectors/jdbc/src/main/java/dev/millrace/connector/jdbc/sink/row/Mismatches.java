@@ -39,8 +39,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Compares a source's table with its target table before any row is written, and changes nothing. It reports an error if the target would refuse every value of
- * a field, and a warning if a column can hold only some of the field's values.
+ * Compares a source's table with its target table before any row is written, and changes nothing. It reports an error if the rows can't be written, as when a
+ * column would refuse every value of its field. It warns if a column may refuse some values, or would store a time as a number.
  */
 public final class Mismatches {
 
@@ -133,7 +133,7 @@ public final class Mismatches {
                         .anyMatch(column.name()::equalsIgnoreCase);
     }
 
-    /** Returns the record with an empty key and value of the right classes, which is all that {@link Shapes} looks at. */
+    /** Returns a table's description with an empty key and value in place of the missing ones, so that {@link Shapes} treats it as a row. */
     private static SinkRecord withValues(SinkRecord record) {
         Schema key = record.keySchema();
         Object keyValue = key == null ? null : key.type() == Schema.Type.STRUCT ? new Struct(key) : "";
@@ -227,8 +227,8 @@ public final class Mismatches {
     }
 
     /**
-     * Returns sample values of a type, to test whether a column refuses all of them. The samples for numbers include 19700101, since MySQL reads these digits
-     * as a date, so that a date column may accept that number.
+     * Returns sample values of a type, to test whether a column refuses all of them. The samples for numbers include 19700101, since a date column in MySQL may
+     * accept these digits as a date.
      */
     private static Stream<Object> samples(ValueType type) {
         return TIMES.containsKey(type) ? Stream.of(TIMES.get(type)) : Stream.of(0, 1970_01_01);

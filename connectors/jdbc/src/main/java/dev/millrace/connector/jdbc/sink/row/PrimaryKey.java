@@ -6,11 +6,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * The settings {@code pk.mode} and {@code pk.fields}, which say from which part of a record a row takes its primary key.
  *
- * @param fields the fields that make up the key; empty for all. For values that have no name, such as a plain key or an offset, these name the columns
+ * @param fields the fields that make up the key; empty to let the sink choose. For values without a name, such as a plain key or an offset, the columns' names
  */
 public record PrimaryKey(Mode mode, List<String> fields) {
 
-    /** The values of {@code pk.mode}, in lower case. */
+    /** The values of {@code pk.mode}. */
     public enum Mode {
         NONE,
         /** Topic, partition and offset. */
@@ -24,11 +24,7 @@ public record PrimaryKey(Mode mode, List<String> fields) {
     /** The default names of the key's columns in the mode {@link Mode#KAFKA}. */
     static final List<String> KAFKA_COLUMNS = List.of("__connect_topic", "__connect_partition", "__connect_offset");
 
-    /**
-     * Checks the number of fields.
-     *
-     * @throws IllegalArgumentException when the mode can't use them
-     */
+    /** @throws IllegalArgumentException if the mode is {@link Mode#KAFKA}, and {@code fields} has neither three names nor none */
     public PrimaryKey {
         fields = mode == Mode.KAFKA && fields.isEmpty() ? KAFKA_COLUMNS : List.copyOf(fields);
         if (mode == Mode.KAFKA && fields.size() != KAFKA_COLUMNS.size()) {

@@ -36,7 +36,7 @@ public final class RekeyedTables {
     /**
      * Returns whether a record is a tombstone with the header {@link Mirror#REKEYED}, which makes no row.
      *
-     * @throws AlterationException at the first tombstone of a change, since earlier records must be written first
+     * @throws AlterationException if the tombstone's key change has not been handled yet
      */
     public boolean absorbs(SinkRecord record) throws RowException {
         String change = HeaderText.of(record, Mirror.REKEYED);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rows with the same action and target, in columnar form. No key has a null.
  *
- * @param heapBytes an estimate for the rows and their records
+ * @param heapBytes the estimated memory of the rows and their records
  */
 public record RowBlock(SinkRow.Action action, Target target, List<FittedColumn> columns, int size, long heapBytes) {
 

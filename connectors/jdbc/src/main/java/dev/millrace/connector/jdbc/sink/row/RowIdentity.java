@@ -36,7 +36,7 @@ public final class RowIdentity implements Function<SinkRecord, @Nullable Object>
         this.tableTypes = tableTypes;
     }
 
-    /** Returns null for a record that is only inserted, or lacks its key. */
+    /** Returns null if a record lacks its key, or if it can neither replace nor delete another record's row, as with {@code pk.mode=kafka}. */
     @Override
     public @Nullable Object apply(SinkRecord record) {
         PrimaryKey key = rules.primaryKey();

@@ -38,7 +38,7 @@ final class RowIds {
         this.keys = new ShapeCache<>(rules, shapes, this::keySchema);
     }
 
-    /** Returns the record with the declared key in place of its id. A tombstone then gets the deleted row as its value. */
+    /** Returns the record with the declared key in place of its id, or unchanged if it lacks either. A changed tombstone gets the deleted row as its value. */
     SinkRecord replace(SinkRecord record) throws RowException {
         SinkRecord row = hasId(record) ? Mirror.rowInHeader(record).orElse(record) : null;
         if (row == null
@@ -66,8 +66,8 @@ final class RowIds {
     }
 
     /**
-     * Returns whether a tombstone can't match any row. This concerns a tombstone that has only a generated id and does not carry the deleted row, as after a
-     * filter. The id is text, so it matches nothing if the table's key has several columns or a column of another type, or if the table is missing.
+     * Returns whether a record is a tombstone that has only a generated id, without the deleted row, and can't match any row. The id is one text, so it matches
+     * nothing if the declared key has several columns or a column that is not text, or if the table is missing.
      */
     boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null

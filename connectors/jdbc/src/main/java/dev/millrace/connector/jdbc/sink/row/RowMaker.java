@@ -50,7 +50,7 @@ public final class RowMaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowMaker.class);
 
-    /** Stands for the value of a column that is left out. */
+    /** Stands for a value that the source has not sent. The row then leaves that column out. */
     private static final Object UNAVAILABLE = new Object();
 
     /**
@@ -71,7 +71,7 @@ public final class RowMaker {
 
         /**
          * Returns whether a column must be widened before it takes this record's value. If the column's field has become text, null and special values such as
-         * infinity need no widening: sources send the special values as text, but a column of numbers or times may hold them as it is.
+         * infinity need no widening: sources send special values as text, but a column of numbers or times may be able to hold them.
          */
         boolean isBehind(SinkRecord record, int index) throws ValueException {
             if (!behind.get(index) || from.ownColumn(inputs.get(index).column().name()) != null) {
@@ -94,7 +94,7 @@ public final class RowMaker {
     private final ShapeCache<Mapping> mappings;
     private final Set<List<Object>> warnings = new HashSet<>();
 
-    /** Caches by topic whether its table is missing, for {@link #deletesNothing}. It is cleared whenever a table may have been created. */
+    /** Caches for each topic whether the first case of {@link #deletesNothing} applies. It is cleared for each batch and each new shape. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
 
     /**
@@ -117,15 +117,15 @@ public final class RowMaker {
         this.mappings = new ShapeCache<>(rules, shapes, this::firstMapping);
     }
 
-    /** Sets the records that are converted next, since they show which fields repeat the key of a new table. */
+    /** Announces the records that are converted next. {@code KeyColumns} searches them for fields that have the same value as the key. */
     public void expect(List<SinkRecord> records) {
         shapes.keyColumns().expect(records);
         lacksTable.clear();
     }
 
     /**
-     * Returns whether a record is a tombstone that can be skipped, since it has no row to delete. There are two cases. Either the table is missing, and only a
-     * record with a value can show which columns its key needs. Or the tombstone has only a generated row id, which can't match the table's key.
+     * Returns whether a record is a tombstone that can be skipped, since it has no row to delete. In the first case, the table is missing, and only a record
+     * with a value can show which columns the key needs. In the second case, the tombstone has only a generated row id, which can't match the table's key.
      */
     public boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null || record.key() == null || !rules.deletes() || TableHeader.of(record) != null) {
@@ -190,9 +190,9 @@ public final class RowMaker {
     }
 
     /**
-     * Converts many records. Returns null if they have to be converted one by one, which also finds a bad one.
+     * Converts a columnar batch as a whole. Returns null if the caller must convert the records one by one, for example because one of them is bad.
      *
-     * @param first the first of them, which {@link #make} has converted already
+     * @param first the batch's first record, which {@link #make} has converted already
      */
     public @Nullable RowBlock makeAll(ColumnarSinkRecords records, SinkRecord first) throws RowException {
         return Mirror.hasRowId(first) ? null : blocks.make(records, rules.actionOf(first), mappings.of(first));
@@ -205,7 +205,7 @@ public final class RowMaker {
         }
     }
 
-    /** Creates a missing table from a record's {@link TableDescription}, if it has one. A description without a row also adds missing columns. */
+    /** Creates or rebuilds a table from a record's {@link TableDescription}, if it has one. A description without a row also adds missing columns. */
     public void define(SinkRecord record) throws RowException {
         try {
             TableDescription definition = TableDescription.of(record);
@@ -252,7 +252,7 @@ public final class RowMaker {
                 record.timestamp());
     }
 
-    /** Prepares the table of a row without converting it. */
+    /** Creates or alters a record's table as {@link #make} does, but makes no row. Ignores tombstones and bad records. */
     public void prepare(SinkRecord record) {
         try {
             if (record.value() != null) {
@@ -344,8 +344,8 @@ public final class RowMaker {
     }
 
     /**
-     * Tries to alter the table so that a refused record fits. It widens a column that is too narrow. Or, if a part of the key differs from the field whose
-     * column it shares, it gives that part a column of its own. Returns whether the caller should convert the record again.
+     * Tries to alter the table so that a refused record fits. This method widens a column that is too narrow. If a part of the key differs from the field whose
+     * column it shares, that part gets its own column instead. Returns whether the caller should convert the record again.
      */
     public boolean grow(SinkRecord given) {
         if (!growth.isOn() || given.value() == null) {
@@ -442,8 +442,8 @@ public final class RowMaker {
     }
 
     /**
-     * Rebuilds a table if the first record of a topic needs other columns or another key than the table has. This applies only to an empty table that the sink
-     * has made for this topic, and only if the connector had written no record of the topic before this task began.
+     * Rebuilds a table if the task's first row for it needs other columns, other types or another key. This applies only to an empty table that the connector
+     * has made for the row's topic, and only if the connector had written no record of that topic before this task began.
      */
     private void renewIfOutdated(SinkRecord record) throws RowException {
         StagingTables stagingTables = tables.described().stagingTables();
@@ -459,7 +459,7 @@ public final class RowMaker {
         }
     }
 
-    /** Returns whether a table is like the one that would be created for a row or a description. */
+    /** Like {@link Tables#fits}, but also takes a record that only describes a table. A description without {@linkplain #hasExactTypes exact types} fits. */
     public boolean fits(SinkRecord record, Catalog.Table table) throws RowException {
         try {
             TableDescription definition = record.value() == null ? TableDescription.of(record) : null;

@@ -28,11 +28,11 @@ public record RowRules(
     /**
      * The settings for which fields are written, and how.
      *
-     * @param whitelist the names of the fields to write; empty for all
-     * @param declared the field types for record values that have no schema; empty to use the types of the table's columns
+     * @param whitelist the names of the fields to write in addition to the key; empty for all
+     * @param declared the field types for keys and values that have no schema; empty to use the types of the table's columns
      * @param valueColumn the column for a record value that has no fields, such as a plain string; empty to refuse such values
      * @param defaults whether a null field is written as its default value
-     * @param mixesTypes whether a plain value is written with its own type, whatever the type of its column, as SQLite allows
+     * @param mixesTypes whether a value may keep its own type in a column of another type, as SQLite allows
      */
     public record Fields(
             Set<String> whitelist, List<Column> declared, String valueColumn, boolean defaults, boolean mixesTypes) {
@@ -56,7 +56,7 @@ public record RowRules(
         return primaryKey.usesRecordKey() && action == SinkRow.Action.UPSERT;
     }
 
-    /** Returns whether writing a record twice has the same effect as writing it once. */
+    /** Returns whether a record with a value is written as an upsert or update, so that writing it twice does no harm. */
     public boolean isIdempotent(SinkRecord record) {
         return actionOf(record) != SinkRow.Action.INSERT;
     }

@@ -48,11 +48,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which parts of a record go to which columns, and returns the result as a {@link Shape}. A part without a schema takes its type from the setting
- * {@code schemaless.fields}, or else from its column in the existing table.
+ * {@code schemaless.fields}, or else from its column in the existing table. As a last resort, a key or a plain value takes the type of its Java class.
  */
 final class Shapes {
 
-    /** The fields whose default has replaced a null. */
+    /** The fields for which the sink has already warned that their default replaces a null. */
     private final Set<String> defaulted = new HashSet<>();
 
     private final RowRules rules;
@@ -121,7 +121,7 @@ final class Shapes {
                 && !Fields.areIn(record.key());
     }
 
-    /** Chooses the columns for the parts of a key that have no names, such as a plain number. Returns none if the key needs no such choice. */
+    /** Chooses the columns for a key with unnamed parts, such as a plain number. Returns an empty list if {@link #keys} must find the columns instead. */
     private List<KeyColumns.Choice> inferredKey(SinkRecord record, TableName wanted) throws RowException {
         if (infersKey(record)) {
             return List.of(new KeyColumns.Choice(KeyPart.WHOLE, keyColumn(record, wanted)));
@@ -199,13 +199,13 @@ final class Shapes {
                 ? new Shape.BatchSource(SinkRecord::key, true, 0)
                 : each -> part.read(each).value();
         Input own = single(name, table, first.schema(), first.value(), source);
-        // If the key shares its column with a field, the column gets the field's type. The key's own type is less
-        // reliable, since a job may have read a numeric key as text.
+        // With pk.mode=auto, a column that the key shares with a field gets the field's type. The key's own type is
+        // less reliable, since a job may have read a numeric key as text.
         boolean hasFieldsType = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
         return asKey(field != null && hasFieldsType ? new Input(field.column(), own.schema(), source) : own);
     }
 
-    /** Returns the column for a key that is a single value: the column that its source has named, or else the table's primary key. */
+    /** Returns the column for a key that is a single value. The source's name for it comes first, then a primary key of one column, then a guess. */
     private String keyColumn(SinkRecord record, TableName wanted) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = tables.find(wanted);
@@ -274,8 +274,8 @@ final class Shapes {
 
     /**
      * Returns a field's schema, marked with {@link NearestType} if its column should get the database's closest type, such as uuid in place of text. The mark
-     * goes on durations, intervals and UUIDs in the key of a query's result, and on some JSON columns of a source. The sink adds the mark itself, since a mark
-     * in the topic's schema would change the serialized bytes of the keys.
+     * goes on durations, intervals and UUIDs in the key of a query's result, and on JSON that the source's column stores as unchanged text. The sink adds the
+     * mark itself, since a mark in the topic's schema would change the serialized bytes of the keys.
      */
     private static Schema typeOf(Field field, Schema struct) throws RowException {
         try {
@@ -376,7 +376,7 @@ final class Shapes {
         return new Input(new Column(name, schema, false), schema, source);
     }
 
-    /** Returns an input for an existing column. Its type is a placeholder, which only the creation of a column would use. */
+    /** Returns an input for a value that has no schema and goes to an existing column. The input's string type is only a placeholder. */
     private static Input ofTable(String name, Source source) {
         return new Input(new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false), null, source);
     }

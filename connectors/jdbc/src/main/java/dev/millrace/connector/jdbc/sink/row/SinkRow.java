@@ -32,12 +32,12 @@ public record SinkRow(
         this(action, target, values, unavailable, 0);
     }
 
-    /** Returns whether this deletes one row with all these values. */
+    /** Returns whether this is a delete that finds its row by all its values, and not by the key alone. */
     public boolean deletesByValues() {
         return action == Action.DELETE && target.keys() < values.length;
     }
 
-    /** Returns whether this row must be found by a search, since its key has a null or its table has no usable unique key. */
+    /** Returns whether the sink must search for this row, since its key has a null or {@link Target#isSearched} is set. False for an insert. */
     public boolean isSearched() {
         boolean isSearched = target.isSearched();
         for (int i = 0; i < target.keys(); i++) {
@@ -51,9 +51,9 @@ public record SinkRow(
         UPSERT,
         UPDATE,
         DELETE,
-        /** Deletes the key 'a' only if it is stored exactly so, and not as an 'A' that the table's collation treats as equal. */
+        /** Deletes a row only if its key is stored with exactly this spelling. So 'a' does not delete 'A', even if the collation treats them as equal. */
         DELETE_AS_SPELLED,
-        /** Changes a stored key 'a' to this row's 'A', if the table's collation treats them as equal. */
+        /** Gives a stored key this row's spelling. For example, it changes 'a' to 'A' if the collation treats them as equal. */
         RESPELL
     }
 
@@ -110,7 +110,7 @@ public record SinkRow(
         return last.size() == rows.size() ? rows : List.copyOf(last.values());
     }
 
-    /** Returns whether the row has a key whose values Java compares by their contents. */
+    /** Returns whether the row has a key that consists only of numbers, texts, UUIDs, times and nulls, which {@code equals} compares by their contents. */
     public boolean hasPlainKey() {
         for (int i = 0; i < target.keys(); i++) {
             Object value = values[i];
@@ -126,8 +126,8 @@ public record SinkRow(
     }
 
     /**
-     * Returns the positions of those key values that the database may treat as equal to a value that is written differently. These are texts and decimals: 'a'
-     * may equal 'A', and 1.0 equals 1.00.
+     * Returns the positions of the key values that the database may treat as equal to another spelling: 'a' may equal 'A', and 1.0 equals 1.00. These are the
+     * decimals and texts, except in UUID columns.
      */
     public int[] spelledKeys() {
         return IntStream.range(0, target.keys())
@@ -140,14 +140,13 @@ public record SinkRow(
         return new SinkRow(other, target, values, null);
     }
 
-    /** Returns this row with null in some of its columns. */
     public SinkRow withNulls(Collection<String> columns) {
         @Nullable Object[] changed = values.clone();
         columns.forEach(column -> changed[target.indexOf(column)] = null);
         return new SinkRow(action, target, changed, unavailable);
     }
 
-    /** Returns an update that finds this row by its key, and sets the columns {@code others} to null. */
+    /** Returns an update that has this row's key, or all its values if the target has no key, and sets the columns {@code others} to null. */
     public SinkRow clearing(List<TableColumn> others) {
         int kept = target.keys() == 0 ? values.length : target.keys();
         List<TableColumn> columns = new ArrayList<>(target.columns().subList(0, kept));

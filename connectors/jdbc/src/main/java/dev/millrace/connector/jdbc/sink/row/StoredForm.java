@@ -34,11 +34,8 @@ final class StoredForm {
     private int unchangedAnswers;
 
     /**
-     * Creates an instance for one column.
-     *
-     * @param isOfSource whether the values come from a column of the same type in the same kind of database. In that case, either all values already have the
-     *     stored form, or none has. So for a UUID or an unknown type, the queries stop once the first {@link #ANSWERS_MAX} have all returned their value
-     *     unchanged
+     * @param isOfSource whether the values come from a column of the same type in the same kind of database, and so probably have the stored form already. For
+     *     a UUID or an unknown type, this class then stops querying if the first {@link #ANSWERS_MAX} queries have all returned their value unchanged
      */
     StoredForm(Database database, ColumnType type, boolean isOfSource) {
         this.database = database;
@@ -47,7 +44,7 @@ final class StoredForm {
         this.isOfSource = isOfSource;
     }
 
-    /** Returns a value as the column would hold it. {@code wasList} tells that the sink has written the value from a list. */
+    /** Returns a value as the column would hold it. {@code wasList} tells whether the record had the value as a list. */
     Object of(Object value, boolean wasList) {
         if (dialect.mixesTypes()) {
             return value;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Compares an existing table, whose rows are all being replaced, with the table that the sink would create for the new rows.
+ * Compares an existing table with the table that the sink would create for new rows, to decide whether the existing table must be rebuilt.
  *
  * @param made the existing columns that the sink has made, each mapped to the field of the new rows that fills it
  * @param key the primary key that a new table would have
@@ -56,7 +56,7 @@ record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean 
                 });
     }
 
-    /** Returns whether a column needs another type. It compares kinds, since a catalog may name a type differently. A column that has grown wider is fine. */
+    /** Returns whether a column needs another type. It compares kinds, since a catalog may name a type differently. A wider type of the same kind is fine. */
     private static boolean differs(ColumnType declared, ColumnType present, SqlTypes types) {
         return switch (declared.kind()) {
             case JSON -> !types.holdsDocuments(present);

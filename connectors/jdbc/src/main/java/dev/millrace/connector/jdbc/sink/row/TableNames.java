@@ -12,7 +12,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *
  * @param format the table name for all topics that are not in {@code mapping}; {@code ${topic}} in it stands for the topic's name
  * @param mapping the table names for individual topics, by topic
- * @param normalize whether each character of a topic's name that is not a letter, digit or underscore is replaced with an underscore
+ * @param normalize whether each character of a topic's name that is not an ASCII letter, digit or underscore is replaced with an underscore
  * @param split whether the dots in a topic's name separate catalog, schema and table
  */
 public record TableNames(String format, Map<String, String> mapping, boolean normalize, boolean split) {
@@ -23,13 +23,13 @@ public record TableNames(String format, Map<String, String> mapping, boolean nor
         mapping = Map.copyOf(mapping);
     }
 
-    /** Returns the table of a record. A name that the record's source has given stays as it is. */
+    /** Returns a record's table. For a topic that is not in {@code mapping}, a name in the record's {@link TableHeader} takes the place of the topic's name. */
     public TableName of(SinkRecord record) {
         String given = TableHeader.of(record);
         return given == null || mapping.containsKey(record.topic()) ? of(record.topic()) : TableName.of(format, given);
     }
 
-    /** Returns a topic's table as the settings spell it. Transforms that rename topics are unknown here. */
+    /** Returns the table name that {@code mapping} or {@code format} gives a topic, without normalizing or splitting it, and ignoring any transform. */
     public String spelling(String topic) {
         return mapping.getOrDefault(topic, format).replace("${topic}", topic);
     }

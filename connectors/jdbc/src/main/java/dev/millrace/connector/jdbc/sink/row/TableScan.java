@@ -75,7 +75,7 @@ public final class TableScan implements AutoCloseable {
                 sharesConnection ? handle.getConnection() : database.config().open(Map.of()));
     }
 
-    /** Returns whether the table has the database's hidden row id. It may lack it, as with WITHOUT ROWID, or have a column of the same name. */
+    /** Returns whether the scan can read the database's hidden row id. A table may lack that id, as with WITHOUT ROWID, or have a column of its name. */
     private boolean hasLocator() {
         List<String> hidden = dialect.rowLocator();
         return !hidden.isEmpty()
@@ -114,7 +114,6 @@ public final class TableScan implements AutoCloseable {
         return new SinkRow(SinkRow.Action.DELETE, finder, values, null);
     }
 
-    /** Returns the columns by which a row is deleted. */
     private Target finder(Target target, boolean isByKey) {
         if (locator.isEmpty()) {
             return isByKey

@@ -32,19 +32,16 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the table of each record, creates missing ones, and caches them until {@link RowMaker#forget}. In most databases, CREATE and ALTER end a transaction, so
- * all of this happens before the rows' transaction.
- */
+/** Finds the table of each record, creates or alters it where needed, and caches the tables' definitions until {@link RowMaker#forget} is called. */
 public final class Tables {
 
     /**
      * The settings for tables.
      *
-     * @param types of the tables to write to, as the driver names them
+     * @param types the types of the tables to write to, as the driver names them, such as TABLE or VIEW
      * @param addsRequired whether a required field without a default gets a new column too
-     * @param foldsNames whether new names get the case of the database's unquoted names
-     * @param zone in which default values that are moments are stored
+     * @param foldsNames whether the names of new tables and columns get the case that the database gives to unquoted names
+     * @param zone the time zone in which a column's default is stored if it is a point in time
      */
     public record Rules(
             TableNames names,
@@ -117,7 +114,7 @@ public final class Tables {
         return described.growth().mayGrow(table, column);
     }
 
-    /** Returns whether a sink has made a column, and no second sink writes its table. */
+    /** Returns whether a sink has made a column, this sink may still widen it, and at most one sink has written to its table. */
     public boolean isOwn(TableName table, TableColumn column) {
         return mayGrow(table, column) && !described.growth().isShared(table);
     }
@@ -126,7 +123,7 @@ public final class Tables {
         return database.catalog().orderedPrimaryKey(table.name());
     }
 
-    /** Returns whether {@link #separateKey} works for the tables that this sink creates. */
+    /** Returns whether the settings let this sink create tables and later change their columns and keys, as {@link #separateKey} does. */
     boolean separatesKeys() {
         return rules.creates() && described.separatesKeys();
     }
@@ -153,7 +150,7 @@ public final class Tables {
         return table != null && used.add(table.name()) && isCleared(table.name(), record) ? table : null;
     }
 
-    /** Returns whether a table is like the one that would be created for a row. */
+    /** Returns whether a table has the columns, types and key that a new table for this record would get. A map or a value without a schema always fits. */
     boolean fits(SinkRecord record, Catalog.Table table, Shapes shapes) throws RowException {
         if (record.valueSchema() == null || record.value() instanceof Map) {
             return true;
@@ -196,8 +193,8 @@ public final class Tables {
      * Returns the columns for a shape, and creates the table or adds columns if the settings allow it.
      *
      * @throws RowException for a field without a column that can't be added
-     * @throws ConnectException when the table is missing and may not be created, or lacks the primary key
-     * @throws AlterationException when a mirror's source has renamed its key, or given a column another kind of type
+     * @throws ConnectException when the table is missing and may not be created, or lacks a column of the key
+     * @throws AlterationException when the source has renamed or moved its table, or a mirror's source has renamed its key or changed a column's kind of type
      */
     Target target(Shape shape) throws RowException {
         SinkRecord record = shape.record();
@@ -300,12 +297,12 @@ public final class Tables {
         }
         var indexes = new KeyIndexes(database);
         if (described.isMadeFor(target.table(), shape.record().originalTopic())) {
-            indexes.create(target.definition(), shape.groups()); // An earlier task may have died before this.
+            indexes.create(target.definition(), shape.groups()); // A crash may have left the index missing.
         }
         return !indexes.isUnique(target.definition(), target.identity());
     }
 
-    /** Fails if upserts would silently merge different rows, or insert duplicates, for lack of the right unique key. A view is not checked. */
+    /** Fails if MySQL's upsert would silently merge different rows, or insert duplicates, for lack of the right unique key. A view needs no such key. */
     void requireUniqueKey(Target target) {
         if (dialect.keylessUpsert() != Dialect.KeylessUpsert.ADDS_A_ROW) {
             return;
@@ -354,7 +351,7 @@ public final class Tables {
         described.forget();
     }
 
-    /** Reads the known tables again. Returns whether one has changed, so that nothing known about them is valid. */
+    /** Reads the cached tables' definitions again, and returns whether any table has changed or is gone. It does not update the cache. */
     public boolean haveChanged() {
         boolean haveChanged = false;
         for (Map.Entry<TableName, Catalog.Table> known : existing.entrySet()) {

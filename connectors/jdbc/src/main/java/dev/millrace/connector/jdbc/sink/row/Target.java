@@ -7,12 +7,12 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.List;
 
 /**
- * A table, and the columns of it that some rows write. All rows of one shape share one instance.
+ * A table, and those of its columns that a row writes.
  *
- * @param columns keys first
- * @param keys the number of columns that the settings make the key
- * @param isSearched whether the table has no unique key on those columns that an upsert can use
- * @param hasDeclaredKey whether those columns replace the row ids of a query
+ * @param columns the key's columns, followed by the others
+ * @param keys the number of the key's columns; 0 if the rows are written without a key
+ * @param isSearched whether the sink must search for each row by its key, since it can't rely on a unique key; see {@code Tables.isSearched}
+ * @param hasDeclaredKey whether the user has declared the key, in place of the row ids that a query generates; see {@code RowIds}
  */
 public record Target(
         Catalog.Table definition, List<TableColumn> columns, int keys, boolean isSearched, boolean hasDeclaredKey) {

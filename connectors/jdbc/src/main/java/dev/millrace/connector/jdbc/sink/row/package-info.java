@@ -1,5 +1,5 @@
 /**
- * Converts records to the rows of tables, and creates or extends those tables. A value that its column would change is refused or, in a few cases, gets a
- * warning.
+ * Converts records to the rows of tables, and creates or alters those tables. If a column would change a value, the sink widens the column, refuses the value
+ * or, in a few cases, accepts the change.
  */
 package dev.millrace.connector.jdbc.sink.row;

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a column's values to canonical text: values that the database treats as equal, such as 1.0 and 1.00, get the same text. */
+/** Converts a column's values to canonical text, so that different forms of the same value, such as 1.0 and 1.00, get the same text. It ignores collations. */
 public final class ColumnText {
 
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);

@@ -31,8 +31,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the values of records for their columns. It refuses each value that the database would change silently. Values that the database refuses by itself are
- * not checked here.
+ * Converts the values of records for their columns. It refuses a value that the database would change silently, except for the changes that it reports as a
+ * {@link Loss}. The database may still refuse a value that passes here.
  */
 public final class ColumnValues {
 
@@ -118,7 +118,7 @@ public final class ColumnValues {
         return types.driverValue(column, value);
     }
 
-    /** Returns whether a value goes to SQLite with its own type. A number for a text or float column does not, since SQLite would convert it inexactly. */
+    /** Returns whether SQLite gets a value unconverted. False for a logical type, and for a number that a text or float column would convert inexactly. */
     private static boolean keepsType(ColumnType column, @Nullable Schema schema, Object value) {
         boolean convertsNumbers = column.kind() == Kind.TEXT || column.kind() == Kind.FLOAT64;
         return ConnectTypes.logicalType(schema) == null && !(value instanceof Number && convertsNumbers);
@@ -254,8 +254,8 @@ public final class ColumnValues {
     }
 
     /**
-     * Converts a number to a column's scale, and refuses it if it has too many digits. The exception is a value whose schema says that it is a float: its
-     * binary fraction seldom has an exact short decimal form, so it is rounded to the scale.
+     * Converts a number to a column's scale, and refuses it if it has too many digits. A float with a schema is rounded to the scale instead of being refused
+     * for its fraction, since a binary fraction seldom has an exact short decimal form.
      */
     private BigDecimal decimal(ColumnType column, Object value, boolean typed) throws ValueException {
         BigDecimal number = Numbers.toDecimal(value);

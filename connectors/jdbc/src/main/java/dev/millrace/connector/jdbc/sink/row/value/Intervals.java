@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Converts values for interval columns. It refuses a value with a part that the column would drop, such as minutes or further digits of a second. */
+/** Converts values for interval columns. It refuses a value with a part that the column would drop, such as minutes in an INTERVAL HOUR column. */
 final class Intervals {
 
     private static final Pattern DURATION =

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink.row.value;
 
 import dev.millrace.rows.contract.problem.Text;
 
-/** The changes of a value that get a warning instead of a refusal. */
+/** The ways in which a column may change a value without refusing it. The sink then widens the column, refuses the value in a key, or accepts the change. */
 public enum Loss {
     ROUNDING(true, "is a binary fraction that the column rounds; widen the column, or send decimals"),
     REPEATED_HOUR(
@@ -20,7 +20,7 @@ public enum Loss {
                     + " use a JSON column, and write all rows again"),
     /** Text such as "42" becomes a number. This gets no warning, since the user has chosen a column of numbers for it. */
     TEXT_AS_NUMBER(false, ""),
-    /** -0.0 is stored as 0.0. That is allowed in a key too, since every database treats 0.0 and -0.0 as the same key anyway. */
+    /** -0.0 is stored as 0.0. That is allowed in a key too, since the two are equal as numbers. */
     NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
 
     private final boolean mergesKeys;
@@ -40,7 +40,7 @@ public enum Loss {
         return Text.format(template);
     }
 
-    /** Returns whether a wider column would keep the value. */
+    /** Returns whether a wider column, or a text column, would keep the value. */
     public boolean isOfNarrowColumn() {
         return this == ROUNDING || this == JSON_NUMBER || this == TEXT_AS_NUMBER;
     }

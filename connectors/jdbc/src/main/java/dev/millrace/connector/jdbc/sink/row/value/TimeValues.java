@@ -31,8 +31,8 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts values for columns of dates, times of day and timestamps. Text that is not ISO 8601 is left to the database to parse, but is refused if the column
- * would drop a part of it, such as its zone.
+ * Converts values for columns of dates, times of day and timestamps. Text that is not ISO 8601 goes to the database as it is. If the database parses such text,
+ * this class refuses text of which the column would drop a part, such as the zone.
  */
 public final class TimeValues {
 
@@ -86,7 +86,7 @@ public final class TimeValues {
         return Objects.requireNonNull(ConnectValues.toJava(schema, count));
     }
 
-    /** Converts a value to the {@code java.time} type that suits the column. Text that can't be parsed here is returned as it is, for the database to parse. */
+    /** Converts a value to the {@code java.time} type that suits the column. Text that is not ISO 8601 is returned as it is, or refused. */
     Object fit(ColumnType column, Object value) throws ValueException {
         if (!(value instanceof String text)) {
             return fitted(
