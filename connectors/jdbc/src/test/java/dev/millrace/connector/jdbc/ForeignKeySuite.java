@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -182,6 +183,135 @@ abstract class ForeignKeySuite {
 
         assertThat(count("customer")).isZero();
         assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    /** Sale 3 follows sale 2, which follows sale 1. */
+    private void createChain() {
+        sink.database.execute("CREATE TABLE customer (customer_id INT PRIMARY KEY)");
+        sink.database.execute("CREATE TABLE sale (sale_id INT PRIMARY KEY, buyer INT, follows INT, code INT UNIQUE,"
+                + " FOREIGN KEY (buyer) REFERENCES customer (customer_id),"
+                + " FOREIGN KEY (follows) REFERENCES sale (sale_id) ON DELETE CASCADE)");
+        sink.database.execute("INSERT INTO sale VALUES (1, NULL, NULL, 1), (2, NULL, 1, 2), (3, NULL, 2, 3)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9})
+    void a_cascading_delete_does_not_overtake_the_waiting_row_that_leaves_its_parent(int batchSize) {
+        createChain();
+        feed.add("sale", "sale_id", 2, "buyer", 7, "follows", null).delete("sale", 1);
+        feed.add("sale", "sale_id", 4, "buyer", null, "follows", 3).add("customer", "customer_id", 7);
+        feed.start(1, settings("upsert"));
+
+        feed.poll("sale", batchSize).poll("sale", batchSize).idle(WAIT_MS / 2).drain();
+
+        assertThat(sales()).containsExactly("2 7", "3 null", "4 null");
+        assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    @Test
+    void a_cascading_delete_goes_on_when_the_row_before_it_is_set_aside() {
+        createChain();
+        feed.add("sale", "sale_id", 4, "buyer", 7).delete("sale", 2).add("sale", "sale_id", 5, "buyer", null);
+
+        feed.start(1, settings("upsert")).drain();
+
+        assertThat(sales()).containsExactly("1 null", "5 null");
+        assertThat(feed.worker.reasons).hasSize(1);
+    }
+
+    @Test
+    void a_cascade_into_a_table_of_the_sink_has_one_warning() {
+        createChain();
+
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            feed.delete("sale", 3)
+                    .delete("sale", 2)
+                    .start(1, settings("upsert"))
+                    .drain();
+
+            assertThat(warnings.lines()).singleElement().asString().contains("Remove the key's ON DELETE action");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9})
+    void a_row_waits_for_the_unique_value_that_a_waiting_row_gives_up(int batchSize) {
+        createChain();
+        feed.add("sale", "sale_id", 1, "buyer", 7, "code", 9).add("sale", "sale_id", 2, "buyer", null, "code", 1);
+        feed.add("customer", "customer_id", 7).start(1, settings("upsert"));
+
+        feed.poll("sale", batchSize).poll("sale", batchSize).idle(WAIT_MS / 2).drain();
+
+        assertThat(sink.texts("SELECT code FROM sale ORDER BY sale_id")).containsExactly("9", "1", "3");
+        assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    @Test
+    void a_waiting_change_is_no_duplicate_if_a_later_one_gives_its_unique_value_up() {
+        createChain();
+        feed.add("sale", "sale_id", 1, "buyer", 7, "code", 8).add("sale", "sale_id", 1, "buyer", 7, "code", 9);
+        feed.add("sale", "sale_id", 2, "buyer", null, "code", 8);
+        sink.database.execute("DELETE FROM sale");
+        feed.start(1, settings("upsert")).poll("sale", 1);
+
+        sink.database.execute("INSERT INTO customer VALUES (7)");
+        feed.drain();
+
+        assertThat(sink.texts("SELECT code FROM sale ORDER BY sale_id")).containsExactly("9", "8");
+        assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    @Test
+    void a_true_duplicate_is_set_aside_after_the_row_before_it_is_written() {
+        createChain();
+        feed.add("sale", "sale_id", 1, "buyer", 7, "code", 9).add("sale", "sale_id", 2, "buyer", null, "code", 3);
+        feed.add("customer", "customer_id", 7).start(1, settings("upsert"));
+
+        feed.poll("sale", 9).poll("customer", 9).idle(1_000);
+
+        assertThat(sink.texts("SELECT code FROM sale ORDER BY sale_id")).containsExactly("9", "2", "3");
+        assertThat(feed.worker.reasons).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void no_cascade_takes_a_row_of_a_valid_history_however_late_its_parents_are(int seed) {
+        createChain();
+        sink.database.execute("DELETE FROM sale");
+        var random = new Random(seed);
+        Map<Integer, Integer> follows = new TreeMap<>();
+        for (int change = 0; change < 60; change++) {
+            int id = random.nextInt(6);
+            int earlier = random.nextInt(id + 1) - 1;
+            if (random.nextInt(3) == 0 && !follows.containsValue(id)) {
+                follows.remove(id);
+                feed.delete("sale", id);
+            } else {
+                follows.put(id, follows.containsKey(earlier) ? earlier : null);
+                feed.add(
+                        "sale",
+                        "sale_id",
+                        id,
+                        "buyer",
+                        random.nextInt(1 + change / 6),
+                        "follows",
+                        follows.get(id),
+                        "code",
+                        change);
+            }
+        }
+        IntStream.range(0, 10).forEach(id -> feed.add("customer", "customer_id", id));
+        feed.start(1, settings("upsert"));
+
+        IntStream.range(0, 10)
+                .forEach(_ -> feed.poll("sale", random.nextInt(20)).idle(1_000).poll("customer", 1));
+        feed.drain();
+
+        assertThat(feed.worker.reasons).isEmpty();
+        assertThat(sink.texts("SELECT sale_id, follows FROM sale ORDER BY sale_id"))
+                .isEqualTo(follows.keySet().stream()
+                        .map(id -> id + " " + follows.get(id))
+                        .toList());
     }
 
     @Test

@@ -286,11 +286,11 @@ public final class Partitions {
         }
     }
 
-    public List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> full) {
+    public List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> halted) {
         if (restarts != null) {
             restarts.compare(records);
         }
-        return progress.fresh(records, full);
+        return progress.fresh(records, halted);
     }
 
     /**
@@ -322,7 +322,7 @@ public final class Partitions {
     }
 
     public Map<TopicPartition, Long> takeSeeks() {
-        return progress.takeSeeks(waiting.full());
+        return progress.takeSeeks(waiting.halted());
     }
 
     /** Prepares to move the stored offsets past the records that are {@code done}, and past the {@code later} ones, which begin to wait. */

@@ -37,7 +37,7 @@ public final class Progress {
          */
         REWINDING,
         /**
-         * Records are read and dropped, to be read again later, because the partition has no memory for more waiting rows. The partition is not paused, since
+         * Records are read and dropped, to be read again later, because the partition is halted behind its waiting rows. The partition is not paused, since
          * the arriving records show whether the topic's source is still writing.
          */
         SKIMMING,
@@ -77,7 +77,7 @@ public final class Progress {
         /** The offset after the highest record that {@link Progress#fresh} has got, whether accepted or dropped. */
         long seen;
 
-        /** Whether the worker is to seek forward to {@link #seen}. The task drops records for lack of memory, and need not get those again that it has seen. */
+        /** Whether the worker is to seek forward to {@link #seen}. The task drops the records of a halted partition, and need not get those again that it has seen. */
         boolean skipsToSeen;
 
         boolean begun;
@@ -214,9 +214,9 @@ public final class Progress {
     /**
      * Returns the records that are not written yet. Drops those of partitions that will be read again.
      *
-     * @param full the partitions that have no memory for more waiting rows
+     * @param halted the partitions whose records are left in their topic for now
      */
-    List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
+    List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> halted) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
         TopicPartition partition = null;
         PartitionState state = null;
@@ -226,7 +226,7 @@ public final class Progress {
                 state = state(partition);
             }
             long offset = record.originalKafkaOffset();
-            if (state.reading == Reading.NORMAL && full.contains(partition)) {
+            if (state.reading == Reading.NORMAL && halted.contains(partition)) {
                 state.reading = Reading.SKIMMING;
                 state.resumeAt = offset;
                 state.accepted = Math.min(state.accepted, offset);
@@ -333,13 +333,13 @@ public final class Progress {
     /**
      * Returns the seeks that the worker must make. Call it only when the worker has no failed batch to deliver again.
      *
-     * @param full the partitions that still have no memory for more waiting rows
+     * @param halted the partitions whose records are still left in their topic
      */
-    Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> full) {
+    Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> halted) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
         states.forEach((partition, state) -> {
             if (state.reading == Reading.REWINDING
-                    || (state.reading == Reading.SKIMMING && !full.contains(partition))) {
+                    || (state.reading == Reading.SKIMMING && !halted.contains(partition))) {
                 state.reading = Reading.NORMAL;
                 seeks.put(partition, state.resumeAt);
             } else if (state.reading == Reading.SKIMMING && state.skipsToSeen) {

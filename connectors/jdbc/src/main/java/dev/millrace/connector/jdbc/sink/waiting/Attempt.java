@@ -62,7 +62,7 @@ final class Attempt {
             return;
         }
         WaitingRow row = writes.get(0).waiting();
-        if (outcome == Outcome.BLOCKED) {
+        if (outcome == Outcome.BLOCKED || (outcome == Outcome.DUPLICATE && row.partition.mayExplainDuplicate(row))) {
             row.block(null);
         } else {
             row.state = WaitingRow.State.REFUSED;

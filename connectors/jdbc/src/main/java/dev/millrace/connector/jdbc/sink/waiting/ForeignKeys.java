@@ -102,6 +102,18 @@ public final class ForeignKeys {
      * rank 3.
      */
     int rankOf(TableName table, Predicate<ForeignKey> counts) {
+        return withAncestors(table, counts).size();
+    }
+
+    /** Returns whether a delete in one table may cascade to rows of another table, or of the same one. */
+    public boolean cascades(TableName from, TableName to) {
+        Predicate<ForeignKey> cascading = key -> !key.restrictsDeletes();
+        return of(to).stream()
+                .filter(key -> key.child().equals(to) && cascading.test(key))
+                .anyMatch(key -> withAncestors(key.parent(), cascading).contains(from));
+    }
+
+    private List<TableName> withAncestors(TableName table, Predicate<ForeignKey> counts) {
         List<TableName> found = new ArrayList<>(List.of(table));
         for (int i = 0; i < found.size(); i++) {
             for (ForeignKey key : of(found.get(i))) {
@@ -110,7 +122,7 @@ public final class ForeignKeys {
                 }
             }
         }
-        return found.size();
+        return found;
     }
 
     List<Link> links(SinkRow row) {

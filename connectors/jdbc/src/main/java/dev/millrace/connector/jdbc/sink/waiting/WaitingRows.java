@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,8 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Holds a task's rows that wait because a foreign key blocks them. A waiting row does not hold up its partition: later records are still written, unless they
- * change the same table row, or the partition's waiting rows fill their share of the memory. Task's thread only.
+ * Holds a task's rows that wait because a foreign key blocks them. As a rule, later records of their partition are still written. A later change of the same
+ * table row waits too. The whole partition stands still if it is {@linkplain #hold held}, or if its waiting rows fill their share of the memory. Task's thread
+ * only.
  */
 public final class WaitingRows implements AutoCloseable {
 
@@ -91,6 +93,19 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
+    /** Returns the tables for which a partition has waiting inserts or updates. */
+    public Set<TableName> writtenTables(TopicPartition partition) {
+        WaitingPartition waiting = own.get(partition);
+        synchronized (room) {
+            return new HashSet<>(waiting == null ? Set.of() : waiting.writes.keySet());
+        }
+    }
+
+    /** Leaves the further records of a partition in its topic, until it has no waiting rows. */
+    public void hold(TopicPartition partition) {
+        Objects.requireNonNull(own.get(partition)).isHeld = true;
+    }
+
     public void add(TopicPartition partition, SinkRecord record, SinkRow row) {
         synchronized (room) {
             WaitingPartition waiting = own.computeIfAbsent(partition, absent -> new WaitingPartition());
@@ -141,22 +156,25 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns the partitions that have no memory for more waiting rows. A full partition stays full until its rows fit with half the memory limit. */
+    /**
+     * Returns the partitions whose records are left in their topic for now: those that are held, and those without memory for more waiting rows. A full
+     * partition stays full until its rows fit with half the memory limit.
+     */
     @SuppressWarnings("MixedMutabilityReturnType")
-    public Set<TopicPartition> full() {
+    public Set<TopicPartition> halted() {
         if (own.isEmpty()) {
             return Set.of();
         }
-        Set<TopicPartition> full = new HashSet<>();
+        Set<TopicPartition> halted = new HashSet<>();
         synchronized (room) {
             own.forEach((partition, waiting) -> {
                 waiting.full = room.exceeds(waiting, waiting.full ? bytesMax / 2 : bytesMax);
-                if (waiting.full) {
-                    full.add(partition);
+                if (waiting.full || waiting.isHeld) {
+                    halted.add(partition);
                 }
             });
         }
-        return full;
+        return halted;
     }
 
     /** If an attempt is due, writes the unblocked rows of all tasks in the room, and sets aside this task's rows that are refused or overdue. */

@@ -11,6 +11,8 @@ public interface WaitingWriter {
         WRITTEN,
         /** A foreign key has refused a row. */
         BLOCKED,
+        /** A unique key has refused a row. */
+        DUPLICATE,
         REFUSED
     }
 

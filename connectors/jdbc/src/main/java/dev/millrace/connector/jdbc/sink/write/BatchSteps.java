@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Unless rows are waiting, a batch with a source's transactions goes to {@link StepAttempts} first, which finds bad rows without a partial commit.
  *   <li>If the database refuses a row, the step is halved again and again until that row is alone. The row's record is then a bad record.
  *   <li>If a foreign key refuses a row, the rows of that step join the {@link WaitingRows}, and are tried again later.
+ *   <li>A delete that may cascade to a waiting row of its partition is left in its topic, with all records after it, until that row is written or set aside.
  *   <li>If a record needs its table altered, the step ends before that record.
  * </ul>
  *
@@ -37,10 +38,10 @@ import org.slf4j.LoggerFactory;
  */
 final class BatchSteps {
 
-    /** Ends an attempt when only the first rows of a step have joined the waiting rows, because the memory for waiting rows may not hold the others. */
-    private static final class CrowdedException extends RuntimeException {
-        private CrowdedException() {
-            super("many rows wait", null, false, false);
+    /** Ends an attempt before a record that must not overtake the waiting rows, or for which their memory may not suffice. */
+    private static final class HaltedException extends RuntimeException {
+        private HaltedException() {
+            super("a partition stands still", null, false, false);
         }
     }
 
@@ -73,15 +74,15 @@ final class BatchSteps {
     void write(List<SinkRecord> batch) {
         int moved = 0;
         for (List<SinkRecord> left = List.copyOf(batch); !left.isEmpty(); ) {
-            List<SinkRecord> fresh = parts.partitions().fresh(left, waiting.full());
+            List<SinkRecord> fresh = parts.partitions().fresh(left, waiting.halted());
             done.clear();
             try {
                 attempt(fresh);
             } catch (TablesChangedException e) {
                 LOG.info("a table has changed and is read again");
                 parts.rows().forget();
-            } catch (CrowdedException e) {
-                LOG.debug("rows left in their topics for lack of memory");
+            } catch (HaltedException e) {
+                LOG.debug("records left in their topics behind waiting rows");
             } catch (SinkOffsets.MovedException e) {
                 if (++moved == MOVED_MAX) {
                     throw new ConnectException(
@@ -146,21 +147,36 @@ final class BatchSteps {
     }
 
     private void writeHalving(List<Item> items) {
+        if (!waiting.isEmpty() && parts.cascades().mayOvertakeWrite(items)) {
+            if (items.size() == 1) {
+                waiting.hold(Progress.partition(items.getFirst().record()));
+                throw new HaltedException();
+            }
+            writeHalves(items);
+            return;
+        }
         Refusal refusal = items.isEmpty() ? null : commit(items, false);
         if (refusal == null) {
             return;
         }
-        if (refusal.byForeignKey()) {
+        Item first = items.getFirst();
+        if (refusal.byForeignKey() && !parts.cascades().mayOvertakeWrite(items)) {
             letWait(items);
-        } else if (items.size() == 1) {
-            Item item = items.getFirst();
-            parts.refuse(item.record(), Objects.requireNonNull(item.row()), refusal);
-            commit(List.of(new Item(item.record(), null)), false);
-        } else {
+        } else if (items.size() > 1) {
             parts.rows().checkTables();
-            writeHalving(items.subList(0, items.size() / 2));
-            writeHalving(items.subList(items.size() / 2, items.size()));
+            writeHalves(items);
+        } else if (refusal.byUniqueKey()
+                && !waiting.offsets(Progress.partition(first.record())).isEmpty()) {
+            letWait(items); // An earlier row that waits may give the unique value up.
+        } else {
+            parts.refuse(first.record(), Objects.requireNonNull(first.row()), refusal);
+            commit(List.of(new Item(first.record(), null)), false);
         }
+    }
+
+    private void writeHalves(List<Item> items) {
+        writeHalving(items.subList(0, items.size() / 2));
+        writeHalving(items.subList(items.size() / 2, items.size()));
     }
 
     private void letWait(List<Item> items) {
@@ -172,7 +188,7 @@ final class BatchSteps {
         }
         commit(items.subList(0, count), true);
         if (count < items.size()) {
-            throw new CrowdedException();
+            throw new HaltedException();
         }
     }
 

@@ -408,9 +408,7 @@ final class OrderedStep {
 
     /** Returns whether a later round should try a refused row again, and if so, makes room for the row. Throws if the step must be split or retried. */
     private boolean mayPassLater(SinkRow row, Refusal refusal) {
-        if (!refusal.byForeignKey()
-                && refusal.kind() != FailureKind.DUPLICATE_KEY
-                && refusal.kind() != FailureKind.COLLISION) {
+        if (!refusal.byForeignKey() && !refusal.byUniqueKey()) {
             return false;
         }
         if (!owner.isAtPosition() && (refusal.byForeignKey() || !replacesByKey || futileRounds >= FUTILE_ROUNDS_MAX)) {

@@ -49,6 +49,7 @@ public final class RowPreparer {
     private final Tables tables;
     private final RowMaker rows;
     private final NetChanges net;
+    private final CascadeGuard cascades;
     private final WaitingRows waiting;
     private final Replacement replacement;
     private final @Nullable Histories histories;
@@ -64,6 +65,7 @@ public final class RowPreparer {
             Tables tables,
             RowMaker rows,
             NetChanges net,
+            CascadeGuard cascades,
             WaitingRows waiting,
             Replacement replacement,
             @Nullable Histories histories) {
@@ -71,6 +73,7 @@ public final class RowPreparer {
         this.tables = tables;
         this.rows = rows;
         this.net = net;
+        this.cascades = cascades;
         this.waiting = waiting;
         this.replacement = replacement;
         this.histories = histories;
@@ -208,6 +211,8 @@ public final class RowPreparer {
         }
         if (isAtPosition || tables.isMirrored(record) || ResultKey.isKeyOf(record)) {
             net.addMirrored(row.target().table());
+        } else if (row.action() == SinkRow.Action.DELETE) {
+            cascades.onPlainDelete(row.target().table());
         }
         return row;
     }

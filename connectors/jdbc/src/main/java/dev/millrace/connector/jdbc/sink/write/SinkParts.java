@@ -60,19 +60,20 @@ public record SinkParts(
                 : null;
         var replacement = new Replacement(database, partitions.rowsToReplace(), tables, maker, config.batchSize());
         var net = new NetChanges(foreignKeys);
+        var cascades = new CascadeGuard(database, foreignKeys, net, waiting, badRecords, config);
         return new SinkParts(
                 database,
                 config,
                 clockMs,
                 heldBytesMax,
-                new RowPreparer(database, tables, maker, net, waiting, replacement, histories),
+                new RowPreparer(database, tables, maker, net, cascades, waiting, replacement, histories),
                 new Transactions(database, config.batchSize(), histories),
                 foreignKeys,
                 net,
                 partitions,
                 waiting,
                 badRecords,
-                new CascadeGuard(database, foreignKeys, net, badRecords, config),
+                cascades,
                 replacement,
                 histories);
     }

@@ -32,6 +32,10 @@ public final class Transactions {
         boolean byForeignKey() {
             return kind == FailureKind.FOREIGN_KEY;
         }
+
+        boolean byUniqueKey() {
+            return kind == FailureKind.DUPLICATE_KEY || kind == FailureKind.COLLISION;
+        }
     }
 
     /** Starts work in a transaction of its own, or in an open one. */

@@ -36,7 +36,10 @@ public record WaitingRetries(SinkParts parts) implements WaitingWriter {
         if (refusal == null) {
             return Outcome.WRITTEN;
         }
-        return refusal.byForeignKey() ? Outcome.BLOCKED : Outcome.REFUSED;
+        if (refusal.byForeignKey()) {
+            return Outcome.BLOCKED;
+        }
+        return refusal.byUniqueKey() ? Outcome.DUPLICATE : Outcome.REFUSED;
     }
 
     private @Nullable Refusal attempt(List<SinkRow> changes, List<WaitingRow> done) {
