@@ -408,6 +408,33 @@ class MirrorSinkTaskTest {
         }
 
         @Test
+        void records_that_wait_for_a_position_come_outside_a_step_once_their_topic_loses_its_positions() {
+            commit("1=a 2=a", "3=a");
+            assertThat(batches).isEmpty();
+
+            positions.kind = Positions.Kind.PLAIN;
+            run(10);
+
+            assertThat(batches).containsExactly("(123)");
+            assertThat(counters.idle()).isTrue();
+        }
+
+        @Test
+        void a_part_of_a_transaction_waits_for_its_step_once_its_topic_gains_positions() {
+            positions.kind = Positions.Kind.PLAIN;
+            commit(2, "1=a 3=a 5=a 7=a");
+
+            positions.kind = Positions.Kind.STEPPED;
+            run(10);
+            assertThat(batches).isEmpty();
+
+            announce(0, 4, 10);
+
+            assertThat(batches).containsExactly("1357.");
+            assertThat(counters.idle()).isTrue();
+        }
+
+        @Test
         void a_first_load_flows_into_one_step_that_ends_at_the_first_position() {
             positions.kind = Positions.Kind.LOADING;
             commit("1=" + LARGE + " 3=a");
