@@ -81,11 +81,11 @@ public final class Corrections {
         }
     }
 
-    private final WholeTransactions.Input input;
+    private final SinkBuffers.Input input;
     private final List<Search> found = new ArrayList<>();
     private @Nullable Search search;
 
-    Corrections(WholeTransactions.Input input) {
+    Corrections(SinkBuffers.Input input) {
         this.input = input;
     }
 

@@ -13,7 +13,7 @@ public final class HeldMemory {
      * The least number of bytes that a sink may read ahead, however many sinks share the memory. A sink begins to write a large load before the load's end is
      * known only once it has buffered a full batch, so it needs room for a few batches.
      */
-    private static final long AHEAD_BYTES_MIN = 4 * WholeTransactions.BATCH_BYTES;
+    private static final long AHEAD_BYTES_MIN = 4 * SinkBuffers.BATCH_BYTES;
 
     private final long bytesMax;
     private final AtomicLong used = new AtomicLong();

@@ -174,11 +174,11 @@ final class PartitionBuffer {
     }
 
     /** Returns the next offset to read; negative if that is not known yet. */
-    long position(WholeTransactions.Input input) {
+    long position(SinkBuffers.Input input) {
         return isParked() ? parkedAt : input.position(partition);
     }
 
-    void resume(WholeTransactions.Input input) {
+    void resume(SinkBuffers.Input input) {
         if (isParked()) {
             input.seek(partition, parkedAt);
             parkedAt = NONE;

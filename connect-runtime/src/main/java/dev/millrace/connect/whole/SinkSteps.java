@@ -79,7 +79,7 @@ public final class SinkSteps {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final WholeTransactions whole;
-    private final SteppedBuffers buffers;
+    private final SinkBuffers buffers;
     private final StepGoals goals;
     private final ReplacedTopics replaced;
     private final Scratch scratch;
@@ -123,14 +123,10 @@ public final class SinkSteps {
     private long othersWaitSinceMs = NEVER;
 
     public SinkSteps(
-            WholeTransactions whole,
-            @Nullable Positions positions,
-            ReplacedTopics replaced,
-            Scratch scratch,
-            Host host) {
-        this.whole = whole;
-        this.buffers = whole.stepped();
-        this.goals = new StepGoals(whole, positions, replaced, host);
+            SinkBuffers buffers, @Nullable Positions positions, ReplacedTopics replaced, Scratch scratch, Host host) {
+        this.whole = new WholeTransactions(buffers);
+        this.buffers = buffers;
+        this.goals = new StepGoals(buffers, positions, replaced, host);
         this.replaced = replaced;
         this.scratch = scratch;
         this.host = host;
@@ -175,19 +171,19 @@ public final class SinkSteps {
      * its brokers some work for every partition, so the more partitions the task has, the longer it waits.
      */
     public void rest(long nowMs) {
-        boolean isIdle = phase == Phase.IDLE && !buffers.isHolding() && nowMs - QUIET_MS >= silentSinceMs;
+        boolean isIdle = phase == Phase.IDLE && !buffers.hasSteppedRecords() && nowMs - QUIET_MS >= silentSinceMs;
         if (isIdle
                 && !goals.topics().isEmpty()
-                && whole.plainPartitions().isEmpty()
+                && buffers.plainPartitions().isEmpty()
                 && replaced.names().isEmpty()) {
-            goals.awaitChange(Math.min(REST_MS_MAX, buffers.partitions().size() * REST_MS_PER_PARTITION));
+            goals.awaitChange(Math.min(REST_MS_MAX, buffers.steppedPartitions().size() * REST_MS_PER_PARTITION));
         }
     }
 
     /** Waits briefly for a new position if buffered records can't be written without one. Returns how long the next poll may wait. */
     public long awaitPosition(long timeoutMs) {
         long waitMs = Math.min(timeoutMs, WAIT_MS_MAX);
-        if (phase != Phase.IDLE || !buffers.isHolding()) {
+        if (phase != Phase.IDLE || !buffers.hasSteppedRecords()) {
             waits = 0;
             return phase == Phase.STREAMING ? waitMs : timeoutMs;
         }
@@ -195,7 +191,7 @@ public final class SinkSteps {
             return waitMs;
         }
         boolean mayHavePlainRecords =
-                silentSinceMs == NEVER && !whole.plainPartitions().isEmpty();
+                silentSinceMs == NEVER && !buffers.plainPartitions().isEmpty();
         goals.awaitChange(mayHavePlainRecords ? 0 : waitMs);
         return 0;
     }
@@ -206,13 +202,13 @@ public final class SinkSteps {
         hasMore = false;
         silentSinceMs = isQuiet ? Math.min(silentSinceMs, nowMs) : NEVER;
         if (!goals.sync(polled.partitions())) {
-            whole.unread(polled);
+            buffers.unread(polled);
             return null;
         }
         boolean isSilent = isQuiet && nowMs - silentSinceMs > SILENCE_MS_MAX;
         boolean goesOn = phase == Phase.STREAMING ? followStream(nowMs) : renewGoal(nowMs);
         if (!goesOn || (step != null && isSilent)) {
-            whole.unread(polled);
+            buffers.unread(polled);
             giveUp();
             return ConsumerRecords.empty();
         }
@@ -231,7 +227,7 @@ public final class SinkSteps {
         }
         boolean isDue = phase != Phase.IDLE && release(batch, nowMs);
         boolean awaitsOtherPartitions =
-                phase == Phase.GATHERING && buffers.bytesBefore(ends) >= WholeTransactions.BATCH_BYTES;
+                phase == Phase.GATHERING && buffers.bytesBefore(ends) >= SinkBuffers.BATCH_BYTES;
         buffers.steer(awaitsOtherPartitions ? Map.of() : ends);
         if (batch.isEmpty() && !isDue && !isQuiet) {
             return null;
@@ -242,7 +238,7 @@ public final class SinkSteps {
 
     private void choose(long nowMs) {
         // Topics without positions get their turn, or one large step after another would starve them.
-        boolean isTurnOfPlainTopics = nowMs < plainUntilMs && whole.isBefore(plainEnds);
+        boolean isTurnOfPlainTopics = nowMs < plainUntilMs && buffers.isPlainBefore(plainEnds);
         Goal newest = isTurnOfPlainTopics ? null : goals.newest(nowMs);
         progressMs = nowMs;
         if (newest == null) {
@@ -252,9 +248,9 @@ public final class SinkSteps {
         } else {
             failedEnds = null;
             boolean mayStream =
-                    buffers.bytes() >= WholeTransactions.BATCH_BYTES && !needsFlush && newest.covers(givenUp);
+                    buffers.steppedBytes() >= SinkBuffers.BATCH_BYTES && !needsFlush && newest.covers(givenUp);
             Map<TopicPartition, Long> open = mayStream ? goals.openEnds(newest) : Map.of();
-            if (mayStream && buffers.bytesBefore(open) >= WholeTransactions.BATCH_BYTES) {
+            if (mayStream && buffers.bytesBefore(open) >= SinkBuffers.BATCH_BYTES) {
                 enter(Phase.STREAMING, newest);
                 ends = open;
                 othersWaitSinceMs = NEVER;
@@ -283,10 +279,10 @@ public final class SinkSteps {
             ends = goals.openEnds(newest);
         }
         if (nowMs >= plainUntilMs) {
-            plainEnds = whole.plainEnds();
+            plainEnds = buffers.plainEnds();
             plainUntilMs = nowMs + PLAIN_CHECK_MS;
         }
-        if ((newest != null && !goal.covers(newest.ends())) || whole.isBefore(plainEnds)) {
+        if ((newest != null && !goal.covers(newest.ends())) || buffers.isPlainBefore(plainEnds)) {
             othersWaitSinceMs = Math.min(othersWaitSinceMs, nowMs);
         }
         long patienceMs = nowMs - progressMs >= STALL_MS ? 0 : Math.min(othersWaitSinceMs - openedMs, PAUSE_MS_MAX);
@@ -319,7 +315,7 @@ public final class SinkSteps {
         boolean isFirst = step == null;
         long bytes = buffers.bytesBefore(ends);
         boolean isFull =
-                bytes >= WholeTransactions.BATCH_BYTES && !(phase == Phase.GATHERING && buffers.lacksFirstRecord(ends));
+                bytes >= SinkBuffers.BATCH_BYTES && !(phase == Phase.GATHERING && buffers.lacksFirstRecord(ends));
         if (isFirst && !isFull && !buffers.areRead(ends)) {
             return false;
         }
@@ -353,7 +349,7 @@ public final class SinkSteps {
 
     private OpenStep open(int restarts) {
         scratch.close();
-        step = new OpenStep(restarts, !whole.plainPartitions().isEmpty(), scratch);
+        step = new OpenStep(restarts, !buffers.plainPartitions().isEmpty(), scratch);
         return step;
     }
 
@@ -387,12 +383,12 @@ public final class SinkSteps {
         if (step == null && written.batches > 1) {
             yieldToPlainTopics(nowMs + Math.min(nowMs - openedMs, PAUSE_MS_MAX));
         }
-        host.hold(step == null ? Set.of() : whole.plainPartitions());
+        host.hold(step == null ? Set.of() : buffers.plainPartitions());
         return false;
     }
 
     private void yieldToPlainTopics(long untilMs) {
-        plainEnds = whole.plainEnds();
+        plainEnds = buffers.plainEnds();
         plainUntilMs = untilMs;
     }
 
@@ -419,7 +415,7 @@ public final class SinkSteps {
         waits = 0;
         enter(Phase.IDLE, Goal.NONE);
         goals.invalidate();
-        hasMore = buffers.isHolding();
+        hasMore = buffers.hasSteppedRecords();
     }
 
     /** Abandons the open step before the task seeks for a reason of its own. A step that is written in parts goes on. */

@@ -34,7 +34,7 @@ final class StepGoals {
         }
     }
 
-    private final WholeTransactions whole;
+    private final SinkBuffers buffers;
     private final @Nullable Positions positions;
     private final ReplacedTopics replaced;
     private final SinkSteps.Host host;
@@ -48,8 +48,8 @@ final class StepGoals {
     /** The partitions of the last goal for which {@link SinkSteps.Host#hasAll} was true. A goal with the same partitions needs no new check. */
     private @Nullable Set<TopicPartition> checked;
 
-    StepGoals(WholeTransactions whole, @Nullable Positions positions, ReplacedTopics replaced, SinkSteps.Host host) {
-        this.whole = whole;
+    StepGoals(SinkBuffers buffers, @Nullable Positions positions, ReplacedTopics replaced, SinkSteps.Host host) {
+        this.buffers = buffers;
         this.positions = positions;
         this.replaced = replaced;
         this.host = host;
@@ -95,7 +95,8 @@ final class StepGoals {
             return !replaced.names().isEmpty();
         }
         version = positions().version();
-        topics = whole.sortBuffers(this::isStepped);
+        buffers.setStepped(this::isStepped);
+        topics = buffers.steppedTopics();
         syncedTopics.addAll(topics);
         Set<Problem> held = new HashSet<>();
         positions()
@@ -169,7 +170,7 @@ final class StepGoals {
     }
 
     Goal reachable(Goal goal) {
-        Map<TopicPartition, Long> ends = whole.stepped().reachable(goal.ends);
+        Map<TopicPartition, Long> ends = buffers.reachable(goal.ends);
         hasLostEnds = !ends.equals(goal.ends);
         return new Goal(goal.position, ends, goal.completed);
     }
@@ -181,7 +182,7 @@ final class StepGoals {
      */
     Map<TopicPartition, Long> openEnds(Goal reached) {
         Map<TopicPartition, Long> announced = positions().announced(topics);
-        return whole.stepped().partitions().stream()
+        return buffers.steppedPartitions().stream()
                 .filter(partition -> !replaced.names().contains(partition.topic())
                         && Objects.equals(announced.get(partition), reached.ends.get(partition)))
                 .collect(Collectors.toMap(partition -> partition, partition -> Long.MAX_VALUE));

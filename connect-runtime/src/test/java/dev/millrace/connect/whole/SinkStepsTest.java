@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
 /** A sink over a stepped and a plain topic. MirrorSinkTaskTest has the steps of a whole task. */
-class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
+class SinkStepsTest implements SinkBuffers.Input, SinkSteps.Host {
     private static final TopicPartition STEPPED = new TopicPartition("stepped", 0);
     private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
     private static final int POLL_RECORDS = 500;
@@ -36,17 +36,17 @@ class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
     private final Map<TopicPartition, Long> delivered = new HashMap<>(written);
     private final FakePositions positions = new FakePositions();
     private final HeldMemory memory = new HeldMemory(40_000_000);
-    private final WholeTransactions whole = new WholeTransactions(this, memory);
+    private final SinkBuffers buffers = new SinkBuffers(this, memory);
     private Set<TopicPartition> paused = Set.of();
     private ReplacedTopics.Complete complete;
     private final SinkSteps steps =
-            new SinkSteps(whole, positions, new ReplacedTopics(topics -> complete), new Blocks(), this);
+            new SinkSteps(buffers, positions, new ReplacedTopics(topics -> complete), new Blocks(), this);
     private final List<Set<String>> completions = new ArrayList<>();
     private long nowMs;
 
     SinkStepsTest() {
         positions.kind = Positions.Kind.STEPPED;
-        whole.onAssigned(written.keySet());
+        buffers.onAssigned(written.keySet());
     }
 
     private void run(int rounds) {
@@ -89,7 +89,7 @@ class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
         positions.announced = Map.of(STEPPED, 29_999L); // A job has yet to get there.
         written.put(STEPPED, 30_000L);
         run(100);
-        assertThat(whole.stepped().get(STEPPED).bytes).isLessThan(memory.aheadBytesMax());
+        assertThat(buffers.steppedBytes()).isLessThan(memory.aheadBytesMax());
 
         positions.ends = Map.of(STEPPED, 29_999L);
         run(100);
@@ -117,7 +117,7 @@ class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
     void a_step_does_not_wait_for_an_end_that_its_topic_has_lost() {
         var lost = new TopicPartition("lost", 0);
         List.of(written, read).forEach(offsets -> offsets.put(lost, 0L));
-        whole.onAssigned(Set.of(lost));
+        buffers.onAssigned(Set.of(lost));
         written.put(STEPPED, 2L);
         positions.ends = Map.of(STEPPED, 1L, lost, 9L);
         run(3_000);
@@ -224,7 +224,7 @@ class SinkStepsTest implements WholeTransactions.Input, SinkSteps.Host {
         read.put(partition, offset);
         if (offset < delivered.get(partition)) {
             delivered.put(partition, offset);
-            whole.onSeek(partition);
+            buffers.onSeek(partition);
         }
     }
 

@@ -61,9 +61,10 @@ class WholeTransactionsTest {
     }
 
     /** Mirror a writes partitions 0 to 3, mirror b writes 4 and 5, and other programs write 6. */
-    private static final class World implements WholeTransactions.Input {
+    private static final class World implements SinkBuffers.Input {
         final List<Log> logs = IntStream.range(0, 7).mapToObj(Log::new).toList();
-        final WholeTransactions whole = new WholeTransactions(this, new HeldMemory(MEMORY_RECORDS * 1_000));
+        final SinkBuffers buffers = new SinkBuffers(this, new HeldMemory(MEMORY_RECORDS * 1_000));
+        final WholeTransactions whole = new WholeTransactions(buffers);
         final Set<SourceBatch> torn = new HashSet<>();
         final Random random;
         final String seed;
@@ -73,7 +74,7 @@ class WholeTransactionsTest {
         World(int seed) {
             this.seed = "seed " + seed;
             this.random = new Random(seed);
-            whole.onAssigned(logs.stream().map(log -> log.name).toList());
+            buffers.onAssigned(logs.stream().map(log -> log.name).toList());
         }
 
         @Override
@@ -128,14 +129,18 @@ class WholeTransactionsTest {
             }
             for (Log log : logs) {
                 int next = log.nextOffset();
-                long held = whole.firstHeld(log.name);
+                long held = buffers.firstHeld(log.name);
                 check((held < 0 ? log.position : held) <= next, "no commit passes a held record");
                 SourceBatch left = next < log.records.size() ? SourceBatch.of(log.records.get(next)) : null;
                 if (left != null && left.number() <= highest.getOrDefault(left.mirror(), Long.MIN_VALUE)) {
                     torn.add(left);
                 }
             }
-            check(whole.heldBytes() < 2 * MEMORY_RECORDS * 1_000, "the memory is bounded");
+            check(heldBytes() < 2 * MEMORY_RECORDS * 1_000, "the memory is bounded");
+        }
+
+        long heldBytes() {
+            return buffers.plain().stream().mapToLong(buffer -> buffer.bytes).sum();
         }
 
         void check(boolean holds, String rule) {
@@ -154,9 +159,9 @@ class WholeTransactionsTest {
         }
 
         void rebalance(Log log) {
-            whole.onRevoked(List.of(log.name));
+            buffers.onRevoked(List.of(log.name));
             log.position = log.delivered;
-            whole.onAssigned(List.of(log.name));
+            buffers.onAssigned(List.of(log.name));
         }
 
         @Override
@@ -195,7 +200,7 @@ class WholeTransactionsTest {
         }
 
         assertThat(log.delivered).isEqualTo(50);
-        assertThat(world.whole.topics()).isEmpty();
+        assertThat(world.buffers.mirroredTopics()).isEmpty();
     }
 
     @Test
@@ -232,7 +237,7 @@ class WholeTransactionsTest {
                     case 5 -> {
                         log.delivered /= 2;
                         log.position = log.delivered;
-                        world.whole.onSeek(log.name);
+                        world.buffers.onSeek(log.name);
                     }
                     default -> world.commitAny();
                 }
@@ -241,7 +246,7 @@ class WholeTransactionsTest {
             world.logs.forEach(log -> log.paused = false);
             world.drain(7);
 
-            assertThat(world.whole.heldBytes()).as(world.seed).isZero();
+            assertThat(world.heldBytes()).as(world.seed).isZero();
         }
     }
 

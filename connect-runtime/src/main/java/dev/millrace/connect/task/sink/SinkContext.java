@@ -1,7 +1,7 @@
 package dev.millrace.connect.task.sink;
 
 import dev.millrace.connect.task.InstanceMetrics;
-import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.connect.whole.SinkBuffers;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TargetFigures;
@@ -40,7 +40,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private final TopicIdLookup topicIds;
     private final TargetFigures figures;
     private final Supplier<String> stateFolder;
-    private final WholeTransactions whole;
+    private final SinkBuffers buffers;
     private final Predicate<Set<String>> onReplace;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final PausedPartitions pauses;
@@ -58,12 +58,12 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
             PausedPartitions pauses,
             @Nullable ErrantRecordReporter reporter,
             PluginMetrics metrics,
-            WholeTransactions whole,
+            SinkBuffers buffers,
             Predicate<Set<String>> onReplace,
             Supplier<String> stateFolder) {
         this.stateFolder = stateFolder;
         this.onReplace = onReplace;
-        this.whole = whole;
+        this.buffers = buffers;
         this.topicIds = settings.topicIds();
         this.figures = settings.counters().target();
         this.config = Map.copyOf(settings.config());
@@ -185,17 +185,17 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     @Override
     public Set<String> requestWholeTransactions() {
         wholeTransactions = true;
-        return whole.topics();
+        return buffers.mirroredTopics();
     }
 
     @Override
     public Set<String> steppedTopics() {
-        return whole.steppedTopics();
+        return buffers.steppedTopics();
     }
 
     @Override
     public boolean awaitCorrection(SinkRecord refused) {
-        return whole.awaitCorrection(
+        return buffers.awaitCorrection(
                 new TopicPartition(refused.originalTopic(), refused.originalKafkaPartition()),
                 refused.originalKafkaOffset());
     }

@@ -1,6 +1,6 @@
 package dev.millrace.connect.task.sink;
 
-import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.connect.whole.SinkBuffers;
 import dev.millrace.rows.ClientInternals;
 import dev.millrace.rows.consumer.BlockCollector;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects {@link WholeTransactions} to a sink's consumer. Task's thread only. */
-final class SinkInput implements WholeTransactions.Input {
+/** Connects {@link SinkBuffers} to a sink's consumer. Task's thread only. */
+final class SinkInput implements SinkBuffers.Input {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkInput.class);
 

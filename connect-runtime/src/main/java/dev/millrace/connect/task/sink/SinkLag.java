@@ -1,7 +1,7 @@
 package dev.millrace.connect.task.sink;
 
 import dev.millrace.connect.task.TaskCounters;
-import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.connect.whole.SinkBuffers;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,12 +19,12 @@ final class SinkLag {
 
     private final Consumer<byte[], byte[]> consumer;
     private final TaskCounters counters;
-    private final WholeTransactions whole;
+    private final SinkBuffers buffers;
     private long nextMs;
     private boolean hasJoined;
 
-    SinkLag(Consumer<byte[], byte[]> consumer, TaskCounters counters, WholeTransactions whole) {
-        this.whole = whole;
+    SinkLag(Consumer<byte[], byte[]> consumer, TaskCounters counters, SinkBuffers buffers) {
+        this.buffers = buffers;
         this.consumer = consumer;
         this.counters = counters;
     }
@@ -47,7 +47,7 @@ final class SinkLag {
         for (TopicPartition partition : consumer.assignment()) {
             OptionalLong lag = consumer.currentLag(partition);
             known &= lag.isPresent();
-            long held = whole.firstHeld(partition);
+            long held = buffers.firstHeld(partition);
             sum += Math.max(0, lag.orElse(0) + (held < 0 ? 0 : SinkInput.position(consumer, partition, held) - held));
         }
         counters.lag(known ? sum : -1);

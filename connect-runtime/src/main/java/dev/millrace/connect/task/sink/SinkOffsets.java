@@ -2,7 +2,7 @@ package dev.millrace.connect.task.sink;
 
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.ConnectorLedger;
-import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.connect.whole.SinkBuffers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ final class SinkOffsets {
     private final DeadOffsets dead;
     private final AcceptedOffsets accepted = new AcceptedOffsets();
     private final ConnectorLedger ledger;
-    private final WholeTransactions whole;
+    private final SinkBuffers buffers;
     private final FilteredDeletes deletes;
     private final boolean isTableSink;
 
@@ -60,12 +60,12 @@ final class SinkOffsets {
             Consumer<byte[], byte[]> consumer,
             DeadOffsets dead,
             ConnectorLedger ledger,
-            WholeTransactions whole,
+            SinkBuffers buffers,
             FilteredDeletes deletes,
             boolean isTableSink) {
         this.isTableSink = isTableSink;
         this.deletes = deletes;
-        this.whole = whole;
+        this.buffers = buffers;
         this.dead = dead;
         this.ledger = ledger;
         this.id = id;
@@ -78,7 +78,7 @@ final class SinkOffsets {
      * @param positions where the consumer starts to read
      */
     void add(Map<TopicPartition, Long> positions) {
-        whole.onAssigned(positions.keySet());
+        buffers.onAssigned(positions.keySet());
         committed.putAll(positions);
         safe.putAll(positions);
         positions.forEach(ledger::onAssigned);
@@ -99,7 +99,7 @@ final class SinkOffsets {
     }
 
     void remove(Collection<TopicPartition> partitions) {
-        whole.onRevoked(partitions);
+        buffers.onRevoked(partitions);
         read.keySet().removeAll(partitions);
         delivered.keySet().removeAll(partitions);
         committed.keySet().removeAll(partitions);
@@ -172,7 +172,7 @@ final class SinkOffsets {
 
     private void move(TopicPartition partition, long offset) {
         consumer.seek(partition, offset);
-        whole.onSeek(partition);
+        buffers.onSeek(partition);
         deletes.onSeek(partition);
         ledger.of(partition).onSeek(offset);
         read.remove(partition);
@@ -202,7 +202,7 @@ final class SinkOffsets {
 
     /** Returns the offset of the first held record, or else the consumer's position. Never waits. */
     long position(TopicPartition partition, long otherwise) {
-        long held = whole.firstHeld(partition);
+        long held = buffers.firstHeld(partition);
         return held >= 0 ? held : SinkInput.position(consumer, partition, otherwise);
     }
 

@@ -7,8 +7,8 @@ import dev.millrace.connect.task.convert.Converters;
 import dev.millrace.connect.task.convert.Transformations;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.ReplacedTopics;
+import dev.millrace.connect.whole.SinkBuffers;
 import dev.millrace.connect.whole.SinkSteps;
-import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.consumer.FetchedBlock;
 import dev.millrace.rows.contract.TableSinkTask;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class SinkPolling implements SinkSteps.Host {
     private static final long POLL_NEAR_END_MS_MAX = 20;
 
     final PausedPartitions pauses;
-    final WholeTransactions whole;
+    final SinkBuffers buffers;
     final SinkSubscription subscription;
     final ReplacedTopics replaced;
     final SinkSteps steps;
@@ -77,11 +77,11 @@ final class SinkPolling implements SinkSteps.Host {
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.input = new SinkInput(consumer, pauses, ports);
-        this.whole = new WholeTransactions(input, HeldMemory.HEAP);
+        this.buffers = new SinkBuffers(input, HeldMemory.HEAP);
         this.subscription =
                 new SinkSubscription(consumer, ports.sole(), settings.recovery().replayTopic());
         this.replaced = new ReplacedTopics(ports.writers());
-        this.steps = new SinkSteps(whole, ports.positions(), replaced, ports.stepScratch(), this);
+        this.steps = new SinkSteps(buffers, ports.positions(), replaced, ports.stepScratch(), this);
         var filter = new Transformations<>(
                 transformations.links().subList(0, ports.filter().size()));
         var deletes = new FilteredDeletes(ports, record -> filter.apply(converters.fromBroker(record)), clock);
@@ -91,7 +91,7 @@ final class SinkPolling implements SinkSteps.Host {
                 consumer,
                 dead,
                 settings.counters().ledger(),
-                whole,
+                buffers,
                 deletes,
                 settings.task() instanceof TableSinkTask);
         this.reset = new SinkOffsetReset(consumer, offsets, settings.offsetReset(), clock);
@@ -101,11 +101,11 @@ final class SinkPolling implements SinkSteps.Host {
                 pauses,
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics,
-                whole,
+                buffers,
                 topics -> ports.positions() != null && replace(topics),
                 ports.stateFolder());
         this.batch =
-                new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, whole.corrections());
+                new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, buffers.corrections());
     }
 
     /** Switches the consumer to blocks, if the started task prefers batches. */
@@ -139,7 +139,7 @@ final class SinkPolling implements SinkSteps.Host {
             return Outcome.INTERRUPTED;
         }
         if (!replaced.names().isEmpty() && subscription.canBecomeSole() && !hasMore) {
-            whole.unread(polled);
+            buffers.unread(polled);
             return Outcome.HELD;
         }
         ConsumerRecords<byte[], byte[]> records = gathers ? steps.next(polled, nowMs) : polled;
@@ -179,7 +179,7 @@ final class SinkPolling implements SinkSteps.Host {
                 // Go back to any unwritten records first, so that the reset starts from the connector's offset.
                 if (e.partitions().stream().anyMatch(steps.starts()::containsKey)) {
                     steps.abandon();
-                } else if (e.partitions().stream().noneMatch(whole::unread)) {
+                } else if (e.partitions().stream().noneMatch(buffers::unread)) {
                     reset.apply(e);
                 }
             } catch (TimeoutException again) {

@@ -71,7 +71,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.input =
                 new SinkPolling(settings, consumer, ports, transformations, converters, topicsInUse, clock, metrics);
         this.offsets = input.offsets;
-        this.lag = new SinkLag(consumer, settings.counters(), input.whole);
+        this.lag = new SinkLag(consumer, settings.counters(), input.buffers);
         this.times = new SinkTimes(input, ports.positions(), settings.counters());
         this.instance = new SinkInstance(settings, input.context);
         this.search = new BadRecordSearch(settings, instance, input.batch, offsets, clock);
@@ -155,7 +155,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             settled = !offsets.areUnderWay();
         }
         settings.counters()
-                .idle(settled && !offsets.areBehind() && !input.whole.isHolding() && !input.replaced.areUnderWay());
+                .idle(settled && !offsets.areBehind() && !input.buffers.hasRecords() && !input.replaced.areUnderWay());
         if (settings.counters().idle() && settings.counters().lag() == 0) {
             vitals.onIdle(vitals.declaresOutage());
         } else {
@@ -207,7 +207,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private void commit(long nowMs) {
         lastCommitMs = nowMs;
         nextCommitMs = nowMs + settings.commitIntervalMs();
-        input.whole.corrections().onWritten(offsets.safe());
+        input.buffers.corrections().onWritten(offsets.safe());
         Set<TopicPartition> partitions = offsets.partitions();
         Map<TopicPartition, OffsetAndMetadata> deliverable = delivery.deliverable(partitions);
         if (deliverable.isEmpty()) {

@@ -8,7 +8,7 @@ import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.VirtualClock;
 import dev.millrace.connect.task.convert.ConsumedRecord;
 import dev.millrace.connect.whole.HeldMemory;
-import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.connect.whole.SinkBuffers;
 import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class SinkOffsetResetTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
-    private final WholeTransactions whole = new WholeTransactions(
+    private final SinkBuffers buffers = new SinkBuffers(
             new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
             HeldMemory.HEAP);
     private final SinkOffsets offsets = newOffsets();
@@ -191,7 +191,7 @@ class SinkOffsetResetTest {
                 consumer,
                 new DeadOffsets(),
                 new ConnectorLedger(),
-                whole,
+                buffers,
                 MirrorSinkTaskTest.withoutFilter(consumer),
                 isTableSink);
     }

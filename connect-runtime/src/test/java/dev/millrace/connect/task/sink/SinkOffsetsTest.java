@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.whole.HeldMemory;
-import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.connect.whole.SinkBuffers;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -24,7 +24,7 @@ class SinkOffsetsTest {
 
     private final RecordingConsumer consumer = new RecordingConsumer();
     private final DeadOffsets dead = new DeadOffsets();
-    private final WholeTransactions whole = new WholeTransactions(
+    private final SinkBuffers buffers = new SinkBuffers(
             new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
             HeldMemory.HEAP);
     private final SinkOffsets offsets = new SinkOffsets(
@@ -32,7 +32,7 @@ class SinkOffsetsTest {
             consumer,
             dead,
             new ConnectorLedger(),
-            whole,
+            buffers,
             MirrorSinkTaskTest.withoutFilter(consumer),
             false);
 
