@@ -1,5 +1,6 @@
 package dev.millrace.connect.whole;
 
+import dev.millrace.connect.mirror.PartitionReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -8,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -81,12 +82,12 @@ public final class Corrections {
         }
     }
 
-    private final SinkBuffers.Input input;
+    private final PartitionReader reader;
     private final List<Search> found = new ArrayList<>();
     private @Nullable Search search;
 
-    Corrections(SinkBuffers.Input input) {
-        this.input = input;
+    public Corrections(PartitionReader reader) {
+        this.reader = reader;
     }
 
     /** Starts the search for a refused row's correction. Returns false if the row is known to be superseded already, so that another search can't help. */
@@ -111,15 +112,19 @@ public final class Corrections {
         found.removeIf(done -> offsets.getOrDefault(done.partition, 0L) >= done.start + done.superseded.length());
     }
 
-    public State readOn() {
+    /**
+     * Reads the next records of the open search.
+     *
+     * @param ends returns the offset at which the search must stop in a partition; negative if that offset is not known yet
+     */
+    public State readOn(ToLongFunction<TopicPartition> ends) {
         Search open = search;
-        Map<TopicPartition, Long> ends = open == null ? null : input.highWatermarks(Set.of(open.partition));
-        if (open == null || ends == null) {
+        long end = open == null ? -1 : ends.applyAsLong(open.partition);
+        if (open == null || end < 0) {
             return State.IDLE;
         }
-        long end = ends.getOrDefault(open.partition, 0L);
         if (open.position < end && !open.isOver) {
-            open.position = input.read(open.partition, open.position, end, open::add);
+            open.position = reader.read(open.partition, open.position, end, open::add);
             return State.READING;
         }
         if (!open.superseded.get(0)) {

@@ -1,6 +1,5 @@
 package dev.millrace.connect.whole;
 
-import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.rows.consumer.FetchedBlock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class SinkBuffers {
 
     /** The sink's consumer and its brokers. */
-    public interface Input extends PartitionReader {
+    public interface Input {
         /** Returns a negative number if the position is not known yet. */
         long position(TopicPartition partition);
 
@@ -61,14 +60,10 @@ public final class SinkBuffers {
     private long reservedBytes;
     private boolean hasPartitions;
 
-    public SinkBuffers(Input input, HeldMemory memory) {
+    public SinkBuffers(Input input, HeldMemory memory, Corrections corrections) {
         this.input = input;
         this.memory = memory;
-        this.corrections = new Corrections(input);
-    }
-
-    public Corrections corrections() {
-        return corrections;
+        this.corrections = corrections;
     }
 
     /** Starts the search for a later version of a row that the target has refused. Returns false if none can help, as for a row that no mirror wrote. */

@@ -447,6 +447,12 @@ public final class SinkSteps {
         return Math.min(nowMs - openedMs, PAUSE_MS_MAX);
     }
 
+    /** Returns the offset up to which {@link Corrections} may search a partition; negative if that offset is not known yet. */
+    public long searchEnd(TopicPartition partition) {
+        Map<TopicPartition, Long> watermarks = buffers.input.highWatermarks(Set.of(partition));
+        return watermarks == null ? -1 : watermarks.getOrDefault(partition, 0L);
+    }
+
     /** Returns whether a step has failed, and none has succeeded since. */
     public boolean isRetrying() {
         return failedEnds != null;

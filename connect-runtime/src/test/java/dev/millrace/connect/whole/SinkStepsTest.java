@@ -36,7 +36,7 @@ class SinkStepsTest implements SinkBuffers.Input, SinkSteps.Host {
     private final Map<TopicPartition, Long> delivered = new HashMap<>(written);
     private final FakePositions positions = new FakePositions();
     private final HeldMemory memory = new HeldMemory(40_000_000);
-    private final SinkBuffers buffers = new SinkBuffers(this, memory);
+    private final SinkBuffers buffers = new SinkBuffers(this, memory, new Corrections(this::readAhead));
     private Set<TopicPartition> paused = Set.of();
     private ReplacedTopics.Complete complete;
     private final SinkSteps steps =
@@ -248,8 +248,7 @@ class SinkStepsTest implements SinkBuffers.Input, SinkSteps.Host {
         return partitions.stream().collect(Collectors.toMap(partition -> partition, written::get));
     }
 
-    @Override
-    public long read(
+    private long readAhead(
             TopicPartition partition, long offset, long end, Consumer<ConsumerRecord<byte[], byte[]>> records) {
         throw new AssertionError("no row is refused");
     }

@@ -63,7 +63,8 @@ class WholeTransactionsTest {
     /** Mirror a writes partitions 0 to 3, mirror b writes 4 and 5, and other programs write 6. */
     private static final class World implements SinkBuffers.Input {
         final List<Log> logs = IntStream.range(0, 7).mapToObj(Log::new).toList();
-        final SinkBuffers buffers = new SinkBuffers(this, new HeldMemory(MEMORY_RECORDS * 1_000));
+        final SinkBuffers buffers =
+                new SinkBuffers(this, new HeldMemory(MEMORY_RECORDS * 1_000), new Corrections(this::readAhead));
         final WholeTransactions whole = new WholeTransactions(buffers);
         final Set<SourceBatch> torn = new HashSet<>();
         final Random random;
@@ -77,8 +78,7 @@ class WholeTransactionsTest {
             buffers.onAssigned(logs.stream().map(log -> log.name).toList());
         }
 
-        @Override
-        public long read(
+        private long readAhead(
                 TopicPartition partition, long offset, long end, Consumer<ConsumerRecord<byte[], byte[]>> records) {
             throw new AssertionError("no row is refused");
         }

@@ -88,7 +88,7 @@ final class SinkDelivery {
 
     private void lookForCorrection() {
         boolean inputHasEnded = settings.counters().ledger().orders().inputEnd() != null;
-        Corrections.State state = input.buffers.corrections().readOn();
+        Corrections.State state = input.corrections.readOn(input.steps::searchEnd);
         if (state == Corrections.State.MISSING && inputHasEnded && retried != null) {
             throw instance.failure(retried);
         }
@@ -134,7 +134,7 @@ final class SinkDelivery {
             return;
         }
         input.offsets.deliver();
-        input.buffers.corrections().onAccepted();
+        input.corrections.onAccepted();
         if (redeliverAtMs > 0) {
             redeliverAtMs = 0;
             input.pauses.rest(paused);

@@ -99,13 +99,4 @@ final class SinkInput implements SinkBuffers.Input {
             return null;
         }
     }
-
-    @Override
-    public long read(
-            TopicPartition partition,
-            long offset,
-            long end,
-            java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> records) {
-        return ports.records().read(partition, offset, end, records);
-    }
 }

@@ -5,6 +5,7 @@ import dev.millrace.connect.task.TaskStoppingException;
 import dev.millrace.connect.task.TopicsInUse;
 import dev.millrace.connect.task.convert.Converters;
 import dev.millrace.connect.task.convert.Transformations;
+import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.ReplacedTopics;
 import dev.millrace.connect.whole.SinkBuffers;
@@ -50,6 +51,7 @@ final class SinkPolling implements SinkSteps.Host {
     private static final long POLL_NEAR_END_MS_MAX = 20;
 
     final PausedPartitions pauses;
+    final Corrections corrections;
     final SinkBuffers buffers;
     final SinkSubscription subscription;
     final ReplacedTopics replaced;
@@ -77,7 +79,8 @@ final class SinkPolling implements SinkSteps.Host {
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.input = new SinkInput(consumer, pauses, ports);
-        this.buffers = new SinkBuffers(input, HeldMemory.HEAP);
+        this.corrections = new Corrections(ports.records());
+        this.buffers = new SinkBuffers(input, HeldMemory.HEAP, corrections);
         this.subscription =
                 new SinkSubscription(consumer, ports.sole(), settings.recovery().replayTopic());
         this.replaced = new ReplacedTopics(ports.writers());
@@ -104,8 +107,7 @@ final class SinkPolling implements SinkSteps.Host {
                 buffers,
                 topics -> ports.positions() != null && replace(topics),
                 ports.stateFolder());
-        this.batch =
-                new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, buffers.corrections());
+        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, corrections);
     }
 
     /** Switches the consumer to blocks, if the started task prefers batches. */

@@ -207,7 +207,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private void commit(long nowMs) {
         lastCommitMs = nowMs;
         nextCommitMs = nowMs + settings.commitIntervalMs();
-        input.buffers.corrections().onWritten(offsets.safe());
+        input.corrections.onWritten(offsets.safe());
         Set<TopicPartition> partitions = offsets.partitions();
         Map<TopicPartition, OffsetAndMetadata> deliverable = delivery.deliverable(partitions);
         if (deliverable.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.VirtualClock;
 import dev.millrace.connect.task.convert.ConsumedRecord;
+import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.SinkBuffers;
 import dev.millrace.connect.worker.supervision.WarningCapture;
@@ -38,7 +39,8 @@ class SinkOffsetResetTest {
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
     private final SinkBuffers buffers = new SinkBuffers(
             new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
-            HeldMemory.HEAP);
+            HeldMemory.HEAP,
+            new Corrections((partition, offset, end, records) -> end));
     private final SinkOffsets offsets = newOffsets();
     private final List<String> warnings = new ArrayList<>();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.ConnectorLedger;
+import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.SinkBuffers;
 import java.util.List;
@@ -26,7 +27,8 @@ class SinkOffsetsTest {
     private final DeadOffsets dead = new DeadOffsets();
     private final SinkBuffers buffers = new SinkBuffers(
             new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
-            HeldMemory.HEAP);
+            HeldMemory.HEAP,
+            new Corrections((partition, offset, end, records) -> end));
     private final SinkOffsets offsets = new SinkOffsets(
             new TaskId("sink", 0),
             consumer,
