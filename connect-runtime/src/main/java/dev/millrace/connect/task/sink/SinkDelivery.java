@@ -100,7 +100,11 @@ final class SinkDelivery {
             Map<TopicPartition, OffsetAndMetadata> written = instance.task().preCommit(deliverable(partitions));
             instance.task().close(partitions);
             input.steps.abandon();
-            written.forEach((partition, next) -> input.seek(partition, next.offset()));
+            if (written == null || written.isEmpty()) {
+                input.offsets.safe().forEach(input::seek);
+            } else {
+                written.forEach((partition, next) -> input.seek(partition, next.offset()));
+            }
             instance.task().open(partitions);
             input.rewind();
             redeliverAtMs = 0;

@@ -271,6 +271,15 @@ class MirrorSinkTaskTest {
     }
 
     @Test
+    void a_correction_arrives_although_the_connector_returns_no_offsets_to_commit() {
+        sink.returnsNoOffsets = true;
+
+        commit("1=bad 2=a", "1=a");
+
+        assertThat(batches).containsExactly("1=a 2=a");
+    }
+
+    @Test
     void a_refused_row_arrives_once_the_target_takes_it() {
         commit("1=bad");
         refused = "";

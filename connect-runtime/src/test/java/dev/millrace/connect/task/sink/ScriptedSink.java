@@ -21,6 +21,7 @@ final class ScriptedSink extends SinkTask {
     final List<String> calls = new ArrayList<>();
     final Queue<RuntimeException> failures = new ArrayDeque<>();
     int puts;
+    boolean returnsNoOffsets;
     RuntimeException preCommitFailure;
     RuntimeException closeFailure;
     Consumer<SinkTaskContext> onStart = context -> {};
@@ -67,6 +68,9 @@ final class ScriptedSink extends SinkTask {
         }
         offered = Map.copyOf(currentOffsets);
         onPreCommit.accept(context);
+        if (returnsNoOffsets) {
+            return null;
+        }
         return safe != null ? safe : currentOffsets;
     }
 
