@@ -436,21 +436,33 @@ public final class SinkSteps {
      * the step has run, so that a large step that keeps failing does not keep the target busy.
      */
     public long onFailure(long nowMs) {
+        if (step != null || phase == Phase.IN_PARTS) {
+            // The next attempt takes later records too: they may correct the row, or bring its parent.
+            replaced.lookAgain();
+        }
         if (step == null) {
             return 0;
         }
         failedEnds = goal.position().ends();
-        // The next attempt takes later records too: they may correct the row, or bring its parent.
-        replaced.lookAgain();
         yieldToPlainTopics(nowMs + 2 * PAUSE_MS_MAX);
         giveUp();
         return Math.min(nowMs - openedMs, PAUSE_MS_MAX);
     }
 
-    /** Returns the offset up to which {@link Corrections} may search a partition; negative if that offset is not known yet. */
-    public long searchEnd(TopicPartition partition) {
+    /**
+     * Returns the offset up to which {@link Corrections} may search a partition; negative if that offset is not known yet.
+     *
+     * <p>In a stepped partition, the search stops where the next step would end. The sink skips each row for which the search has seen a later version, so that
+     * version must be in the same step. Otherwise the step would commit without the row.
+     */
+    public long searchEnd(TopicPartition partition, long nowMs) {
         Map<TopicPartition, Long> watermarks = buffers.input.highWatermarks(Set.of(partition));
-        return watermarks == null ? -1 : watermarks.getOrDefault(partition, 0L);
+        long watermark = watermarks == null ? -1 : watermarks.getOrDefault(partition, 0L);
+        if (!buffers.steppedPartitions().contains(partition)) {
+            return watermark;
+        }
+        Goal newest = goals.newest(nowMs);
+        return newest == null ? -1 : Math.min(watermark, newest.ends().getOrDefault(partition, 0L));
     }
 
     /** Returns whether a step has failed, and none has succeeded since. */

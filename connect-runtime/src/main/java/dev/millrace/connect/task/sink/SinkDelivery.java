@@ -72,7 +72,7 @@ final class SinkDelivery {
             deliver();
             input.rewind();
         }
-        lookForCorrection();
+        lookForCorrection(nowMs);
     }
 
     /** Fails the task if the input has ended and the target still refuses a row of the last position, since no correction can come. */
@@ -86,9 +86,9 @@ final class SinkDelivery {
         }
     }
 
-    private void lookForCorrection() {
+    private void lookForCorrection(long nowMs) {
         boolean inputHasEnded = settings.counters().ledger().orders().inputEnd() != null;
-        Corrections.State state = input.corrections.readOn(input.steps::searchEnd);
+        Corrections.State state = input.corrections.readOn(partition -> input.steps.searchEnd(partition, nowMs));
         if (state == Corrections.State.MISSING && inputHasEnded && retried != null) {
             throw instance.failure(retried);
         }

@@ -575,6 +575,26 @@ class MirrorSinkTaskTest {
         }
 
         @Test
+        void a_row_that_a_split_step_refuses_waits_for_a_position_with_its_correction() {
+            sink.onPut = context -> {
+                SinkStep step = TableSinkContext.of(context).step();
+                if (step != null && sink.records.stream().anyMatch(record -> refused.equals(record.value()))) {
+                    sink.records.clear();
+                    step.split("it must");
+                } else {
+                    write(context);
+                }
+            };
+            commit("1=bad 3=a 5=a", "3=b 1=b");
+
+            announce(0, 3, 50);
+            assertThat(batches).as("no state of the source has row 5 alone").isEmpty();
+
+            announce(0, 5, 50);
+            assertThat(batches).containsExactly("1=b 3=b 5=a");
+        }
+
+        @Test
         void a_refused_step_waits_for_a_position_with_its_correction_unless_the_input_has_ended() {
             onRecord = (step, record) -> {
                 if (step.restarts() == 0) {
