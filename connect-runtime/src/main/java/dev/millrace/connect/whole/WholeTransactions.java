@@ -4,6 +4,7 @@ import static dev.millrace.connect.whole.SinkBuffers.BATCH_BYTES;
 
 import dev.millrace.connect.whole.PartitionBuffer.Ends;
 import dev.millrace.connect.whole.PartitionBuffer.Run;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,8 +17,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides which consumed records a sink gets next, so that each batch has only whole {@link SourceBatch}es, in the order of their numbers. This class handles
@@ -32,8 +31,6 @@ import org.slf4j.LoggerFactory;
  * partition is not paused, because the consumer would keep a whole fetch in memory for each paused partition. Task's thread only.
  */
 final class WholeTransactions {
-
-    private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
 
     /** The most offsets that one poll covers: 500 records, each followed by a commit marker. */
     private static final int POLL_OFFSETS = 1_000;
@@ -119,7 +116,7 @@ final class WholeTransactions {
                 return release(sourceBatch, Long.MAX_VALUE);
             }
             if (batchBytes == 0 && memory.refuses(bytesOf(sourceBatch))) {
-                LOG.warn(
+                Code.INCOMPLETE_TARGET.warn(
                         "A transaction of {} is too large for the memory, so readers of the target see it arrive in parts; raise MILLRACE_HEAP if they must not.",
                         sourceBatch.mirror());
                 inParts.put(sourceBatch.mirror(), sourceBatch);

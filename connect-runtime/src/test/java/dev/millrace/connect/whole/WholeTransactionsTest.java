@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +22,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
 
 class WholeTransactionsTest {
 
@@ -261,6 +266,33 @@ class WholeTransactionsTest {
         world.drain(7);
 
         assertThat(world.torn).containsExactly(large);
+    }
+
+    @Test
+    void a_transaction_that_goes_in_parts_has_a_warning_with_a_code() {
+        List<Code> shown = new ArrayList<>();
+        WarningListener.OF_THREAD.set(new WarningListener() {
+            @Override
+            public void onRaised(Problem warning, Logger log) {
+                shown.add(warning.code());
+            }
+
+            @Override
+            public void onWithdrawn(Problem warning) {
+                shown.remove(warning.code());
+            }
+        });
+        World world = new World(1);
+        world.commit("a", 10 * MEMORY_RECORDS);
+
+        world.drain(7);
+
+        assertThat(shown).containsExactly(Code.INCOMPLETE_TARGET);
+    }
+
+    @AfterEach
+    void forgetListener() {
+        WarningListener.OF_THREAD.remove();
     }
 
     @Test
