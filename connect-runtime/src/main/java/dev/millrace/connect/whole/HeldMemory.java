@@ -17,7 +17,7 @@ public final class HeldMemory {
 
     private final long bytesMax;
     private final AtomicLong used = new AtomicLong();
-    private final AtomicInteger sinks = new AtomicInteger();
+    private final AtomicInteger allowances = new AtomicInteger();
 
     HeldMemory(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -27,9 +27,9 @@ public final class HeldMemory {
         used.addAndGet(bytes);
     }
 
-    /** Changes the number of sinks that share the memory: by 1 when a sink gets its first partition, and by -1 when a sink loses its last partition. */
-    void addSinks(int difference) {
-        sinks.addAndGet(difference);
+    /** Changes the number of allowances into which the memory for reading ahead is divided; see {@link SinkBuffers#shareOf}. */
+    void addAllowances(int difference) {
+        allowances.addAndGet(difference);
     }
 
     /** Returns whether a source batch must be split for lack of memory. A small one stays whole, even while other sinks fill the memory. */
@@ -38,11 +38,11 @@ public final class HeldMemory {
     }
 
     /**
-     * Returns the most bytes that one sink may read ahead. The bytes are estimates that include a record's converted forms. Records that are read ahead are not
+     * Returns the most bytes that a sink may read ahead with one allowance. The bytes are estimates that include a record's converted forms. Records that are read ahead are not
      * converted yet, so they really take only a quarter of their estimated size.
      */
     long aheadBytesMax() {
-        return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, sinks.get())));
+        return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, allowances.get())));
     }
 
     /** Returns how many bytes each of these buffers may read ahead. */

@@ -58,7 +58,7 @@ public final class SinkBuffers {
     private final Map<TopicPartition, PartitionBuffer> stepped = new LinkedHashMap<>();
     private final Set<String> mirroredTopics = new HashSet<>();
     private long reservedBytes;
-    private boolean hasPartitions;
+    private int allowances;
 
     public SinkBuffers(Input input, HeldMemory memory, Corrections corrections) {
         this.input = input;
@@ -78,7 +78,6 @@ public final class SinkBuffers {
         partitions.forEach(partition -> plain.put(partition, new PartitionBuffer(partition)));
         // The high watermarks that were looked up so far lack the new partitions.
         plain.values().forEach(buffer -> buffer.runs.forEach(run -> run.ends = null));
-        countAsSink();
     }
 
     public void onRevoked(Collection<TopicPartition> partitions) {
@@ -86,15 +85,21 @@ public final class SinkBuffers {
         partitions.forEach(stepped::remove);
         corrections.onRevoked(partitions);
         reserve(0);
-        countAsSink();
+        setAllowances(0);
     }
 
-    private void countAsSink() {
-        boolean hadPartitions = hasPartitions;
-        hasPartitions = !plain.isEmpty() || !stepped.isEmpty();
-        if (hasPartitions != hadPartitions) {
-            memory.addSinks(hasPartitions ? 1 : -1);
-        }
+    /**
+     * Returns how many bytes each buffer of one kind may read ahead. The plain buffers share one allowance of the worker's memory, and the stepped buffers
+     * another. The task takes its allowances only here, so a sink that does not use its buffers takes none.
+     */
+    long shareOf(Collection<PartitionBuffer> kind) {
+        setAllowances((plain.isEmpty() ? 0 : 1) + (stepped.isEmpty() ? 0 : 1));
+        return memory.shareOf(kind);
+    }
+
+    private void setAllowances(int count) {
+        memory.addAllowances(count - allowances);
+        allowances = count;
     }
 
     /** Sets how much of the shared memory this task takes for the source batches that it delivers next. */
@@ -297,7 +302,7 @@ public final class SinkBuffers {
      * partition whose buffer exceeds its share of the memory: the consumer seeks to that partition's end, and so fetches none of its backlog.
      */
     void steer(Map<TopicPartition, Long> ends) {
-        long share = memory.shareOf(stepped.values());
+        long share = shareOf(stepped.values());
         for (PartitionBuffer buffer : stepped.values()) {
             if (buffer.runs.isEmpty() || buffer.hasRecordBefore(buffer.endIn(ends))) {
                 buffer.resume(input);

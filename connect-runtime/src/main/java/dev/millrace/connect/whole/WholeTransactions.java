@@ -208,7 +208,7 @@ final class WholeTransactions {
     /** Parks the buffers that are far ahead, and reads on in those that the next source batches need. */
     private void steer() {
         Collection<SourceBatch> next = nextSourceBatches();
-        long share = memory.shareOf(buffers.plain());
+        long share = buffers.shareOf(buffers.plain());
         for (PartitionBuffer buffer : buffers.plain()) {
             Run first = buffer.runs.peekFirst();
             long needed = first != null && next.contains(first.sourceBatch) ? first.bytes : 0;

@@ -10,11 +10,11 @@ class HeldMemoryTest {
     void many_sinks_share_the_memory_for_reading_ahead() {
         var memory = new HeldMemory(160_000_000);
 
-        memory.addSinks(4);
+        memory.addAllowances(4);
         assertThat(memory.aheadBytesMax()).isEqualTo(40_000_000);
-        memory.addSinks(12);
+        memory.addAllowances(12);
         assertThat(memory.aheadBytesMax()).isEqualTo(10_000_000);
-        memory.addSinks(100);
+        memory.addAllowances(100);
         assertThat(memory.aheadBytesMax()).isEqualTo(8_000_000);
     }
 }

@@ -98,6 +98,22 @@ class SinkStepsTest implements SinkBuffers.Input, SinkSteps.Host {
     }
 
     @Test
+    void a_sink_takes_an_allowance_of_memory_for_each_kind_of_buffer_once_it_buffers() {
+        var shared = new HeldMemory(120_000_000);
+        shared.addAllowances(4);
+        var mixed = new SinkBuffers(this, shared, new Corrections(this::readAhead));
+        mixed.onAssigned(written.keySet());
+        assertThat(shared.aheadBytesMax()).isEqualTo(30_000_000);
+
+        mixed.setStepped(STEPPED.topic()::equals);
+        mixed.steer(Map.of());
+        assertThat(shared.aheadBytesMax()).isEqualTo(20_000_000);
+
+        mixed.onRevoked(written.keySet());
+        assertThat(shared.aheadBytesMax()).isEqualTo(30_000_000);
+    }
+
+    @Test
     void a_plain_topic_waits_during_a_large_step_and_catches_up_before_the_next() {
         written.put(STEPPED, 100_000L);
         positions.ends = Map.of(STEPPED, 20_000L);
