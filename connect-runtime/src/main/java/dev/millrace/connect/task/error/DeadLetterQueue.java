@@ -2,7 +2,6 @@ package dev.millrace.connect.task.error;
 
 import dev.millrace.connect.task.TaskCounters;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
@@ -37,7 +36,7 @@ public final class DeadLetterQueue implements ErrorReporter {
     }
 
     @Override
-    public Future<?> report(FailedRecord failed) {
+    public CompletableFuture<Void> report(FailedRecord failed) {
         ConsumerRecord<byte[], byte[]> consumed = failed.consumed();
         if (consumed == null) {
             return CompletableFuture.completedFuture(null); // A source has no consumed record to write.
@@ -50,12 +49,17 @@ public final class DeadLetterQueue implements ErrorReporter {
             ErrorHeaders.addFailure(headers, failed, hide);
         }
         Long timestamp = consumed.timestamp() < 0 ? null : consumed.timestamp();
-        return producer.send(
+        var written = new CompletableFuture<Void>();
+        producer.send(
                 new ProducerRecord<>(topic, null, timestamp, consumed.key(), consumed.value(), headers),
                 (metadata, error) -> {
                     if (error == null) {
                         counters.deadLetters(1);
+                        written.complete(null);
+                    } else {
+                        written.completeExceptionally(error);
                     }
                 });
+        return written;
     }
 }

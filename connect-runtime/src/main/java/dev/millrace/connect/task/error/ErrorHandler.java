@@ -136,7 +136,7 @@ public final class ErrorHandler {
      *
      * @throws ConnectException when the policy does not tolerate it
      */
-    public synchronized Future<?> giveUp(FailedRecord failed) {
+    public synchronized CompletableFuture<Void> giveUp(FailedRecord failed) {
         Problem description = Failures.of(failed);
         counters.fail(description);
         if (!policy.tolerateAll()) {
@@ -148,7 +148,7 @@ public final class ErrorHandler {
         if (failed.source() != null) {
             counters.ledger().onSourceSetAside();
         }
-        Future<?> last = null;
+        CompletableFuture<Void> last = null;
         for (ErrorReporter reporter : reporters) {
             try {
                 last = reporter.report(failed);

@@ -1,7 +1,6 @@
 package dev.millrace.connect.task.error;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +16,7 @@ public final class ErrorLog implements ErrorReporter {
     }
 
     @Override
-    public Future<?> report(FailedRecord failed) {
+    public CompletableFuture<Void> report(FailedRecord failed) {
         LOG.error(
                 "Record given up: task={} stage={} class={} {}",
                 failed.task(),

@@ -1,10 +1,10 @@
 package dev.millrace.connect.task.error;
 
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 
 /** Receives failed records. */
 public interface ErrorReporter {
 
     /** Reports a record. The result completes when the report is written, and fails when that is not possible. */
-    Future<?> report(FailedRecord failed);
+    CompletableFuture<Void> report(FailedRecord failed);
 }

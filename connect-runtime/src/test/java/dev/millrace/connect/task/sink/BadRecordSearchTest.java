@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -49,7 +48,7 @@ class BadRecordSearchTest {
     private final List<Long> written = new ArrayList<>();
     private final List<Long> letters = new ArrayList<>();
     private final Set<Long> bad = new TreeSet<>();
-    private Future<?> acknowledgement = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> acknowledgement = CompletableFuture.completedFuture(null);
     private RuntimeException outage;
     private WorkerSinkTask task;
     private int recordsPerPoll = 50;

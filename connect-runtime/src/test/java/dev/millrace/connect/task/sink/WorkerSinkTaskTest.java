@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -57,7 +58,7 @@ class WorkerSinkTaskTest {
     private final List<FailedRecord> reported = new ArrayList<>();
     private final List<Transformations.Link<SinkRecord>> links = new ArrayList<>();
     private final TreeSet<String> topicsInUse = new TreeSet<>();
-    private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> report = CompletableFuture.completedFuture(null);
     private boolean tolerant;
     private boolean reports = true;
     private WorkerSinkTask workerTask;
@@ -932,6 +933,26 @@ class WorkerSinkTaskTest {
                 assertThat(new String(failed.consumed().value(), StandardCharsets.UTF_8))
                         .isEqualTo("1");
             });
+        }
+
+        @Test
+        void tells_the_connector_how_a_report_ends_and_lets_it_cancel_none() {
+            tolerant = true;
+            report = new CompletableFuture<>();
+            build();
+            start();
+            var reporter = task.context().errantRecordReporter();
+            var record = new SinkRecord("lines", 0, null, null, null, 7L, 3);
+            reporter.report(record, new IllegalArgumentException("odd")).cancel(true);
+            var awaited = reporter.report(record, new IllegalArgumentException("odd"));
+            assertThat(awaited).isNotDone();
+
+            var failure = new ConnectException("queue is full");
+            report.completeExceptionally(failure);
+
+            assertThatThrownBy(awaited::get)
+                    .isInstanceOf(ExecutionException.class)
+                    .hasCause(failure);
         }
 
         @Test
