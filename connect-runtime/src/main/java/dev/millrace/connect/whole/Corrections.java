@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Reads ahead in a partition to find the correction of a row that a mirror has sent and the target has refused. A correction is a later record with the same
  * key. Once one is found, the sink reads its input again, and skips the records that later records supersede.
  *
- * <p>All source transactions up to the correction are then written as one transaction, so readers of the target never see a state in which a skipped row is
- * missing. Only records that are written outside the steps of {@link SinkSteps} need this, such as those of a first load. Task's thread only.
+ * <p>Only records that are written outside a step need this: those of topics without positions, and those of a step that its writer has split. Without
+ * positions, all source transactions up to the correction are then written as one transaction, so readers of the target never see a state in which a skipped
+ * row is missing. After a split, {@link SinkSteps} begins another step, which includes the correction. Task's thread only.
  */
 public final class Corrections {
 
