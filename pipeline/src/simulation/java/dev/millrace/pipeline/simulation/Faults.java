@@ -93,7 +93,12 @@ final class Faults {
             Scheduler.pause(time.random().nextLong(GAP_MS_MAX));
             strikeOnce(Kind.SLOW_SOURCE);
         }
-        if (time.oneIn(3)) {
+        if (world.machines().size() > 1 && time.oneIn(4)) {
+            // After the first load, the sink's worker freezes just before a write, until the other worker has gone on.
+            Scheduler.pause(GAP_MS_MAX);
+            arm(Kind.FREEZE_WORKER, Moment.BEFORE_TARGET_BEGIN, () -> LONG_MS);
+            Scheduler.pause(GAP_MS_MAX);
+        } else if (time.oneIn(3)) {
             Kind kind = time.anyOf(STORMS);
             Moment moment = time.anyOf(momentsOf(kind));
             for (int left = STORM_FAULTS; left > 0; left--) {
