@@ -108,7 +108,7 @@ public final class Corrections {
         found.removeIf(done -> partitions.contains(done.partition));
     }
 
-    /** Forgets each finished search whose superseded records all lie before these written offsets, since the sink has no more records to skip for it. */
+    /** Forgets each finished search that has no records left to skip, because all its superseded records lie before these written offsets. */
     public void onWritten(Map<TopicPartition, Long> offsets) {
         found.removeIf(done -> offsets.getOrDefault(done.partition, 0L) >= done.start + done.superseded.length());
     }

@@ -10,8 +10,8 @@ public final class HeldMemory {
     public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
 
     /**
-     * The least number of bytes that a sink may read ahead, however many sinks share the memory. A sink begins to write a large load before the load's end is
-     * known only once it has buffered a full batch, so it needs room for a few batches.
+     * The least size of an allowance for reading ahead, unless that exceeds a quarter of the memory. A sink must buffer a full batch before it can begin to
+     * write a load whose end is not known yet, so it needs room for a few batches.
      */
     private static final long AHEAD_BYTES_MIN = 4 * SinkBuffers.BATCH_BYTES;
 
@@ -27,7 +27,7 @@ public final class HeldMemory {
         used.addAndGet(bytes);
     }
 
-    /** Changes the number of allowances into which the memory for reading ahead is divided; see {@link SinkBuffers#shareOf}. */
+    /** Changes the number of allowances: the equal parts into which the memory for reading ahead is divided. See {@link SinkBuffers#shareOf}. */
     void addAllowances(int difference) {
         allowances.addAndGet(difference);
     }
@@ -38,8 +38,8 @@ public final class HeldMemory {
     }
 
     /**
-     * Returns the most bytes that a sink may read ahead with one allowance. The bytes are estimates that include a record's converted forms. Records that are read ahead are not
-     * converted yet, so they really take only a quarter of their estimated size.
+     * Returns the size of one allowance for reading ahead. Record sizes are estimates that include the converted forms. Records that are read ahead are not
+     * converted yet, so they really take only about a quarter of this size.
      */
     long aheadBytesMax() {
         return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, allowances.get())));

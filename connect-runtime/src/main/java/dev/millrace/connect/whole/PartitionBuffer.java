@@ -22,7 +22,7 @@ final class PartitionBuffer {
 
     private static final int BYTES_PER_BYTE = 4;
 
-    /** The high watermarks of all partitions, and the turn of the task's loop in which they were looked up. */
+    /** The high watermarks of the task's plain partitions, and the turn of the task's loop in which they were looked up. */
     record Ends(long turn, Map<TopicPartition, Long> offsets) {
         long of(PartitionBuffer buffer) {
             return offsets.getOrDefault(buffer.partition, 0L);
@@ -37,10 +37,7 @@ final class PartitionBuffer {
         private final Deque<Held> records = new ArrayDeque<>(1);
         long bytes;
 
-        /**
-         * The first high watermarks that were looked up after this run's first record arrived. All records of the run's source batch lie below these
-         * watermarks.
-         */
+        /** The first high watermarks that were looked up after this run began; null until then. As a rule, the whole source batch lies below them. */
         @Nullable
         Ends ends;
 
@@ -57,7 +54,7 @@ final class PartitionBuffer {
     @Nullable
     String mirror;
 
-    /** The turn of the task's loop in which the last polled record arrived. */
+    /** The turn of the task's loop in which the last polled record arrived. It is set only while this buffer is plain. */
     long arrivalTurn = NONE;
 
     /** The next offset to read while this buffer is {@linkplain #park parked}; else {@link #NONE}. */
@@ -127,7 +124,7 @@ final class PartitionBuffer {
         return !runs.isEmpty() && Objects.equals(runs.getFirst().sourceBatch, sourceBatch);
     }
 
-    /** Returns the offset of the first record that is read and not released, or {@link #NONE}. */
+    /** Returns the offset of the first buffered record. An empty buffer returns {@link #parkedAt}, which is {@link #NONE} unless the buffer is parked. */
     long firstOffset() {
         return runs.isEmpty()
                 ? parkedAt

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the replaced topics of a sink: topics that are being filled again, as after a reload, and whose new rows are to replace their old rows in the target.
- * A topic is complete when its source or job has written all new rows to it. It is tracked until the sink has written those rows. Task's thread only.
+ * A topic is complete when its source or job has written all new rows to it. A topic is tracked until the sink has written those rows. Task's thread only.
  */
 public final class ReplacedTopics {
     private static final long LOOK_MS = 100;
@@ -21,7 +21,7 @@ public final class ReplacedTopics {
 
     /** The sources and jobs that write a sink's topics, directly or through other topics. */
     public interface Writers {
-        /** Returns the complete topics; null while a writer still fills one. Leaves out the topics that depend on a halted source or job. */
+        /** Returns the complete topics; null while a writer still fills one, or if that is unknown. Leaves out topics behind a halted source or job. */
         @Nullable
         Complete look(Set<String> topics);
     }
@@ -45,7 +45,7 @@ public final class ReplacedTopics {
         lookAgain();
     }
 
-    /** Returns the topics that can be completed now. */
+    /** Returns the topics that were complete at the last look at their writers. While there are none, it looks again, at most every {@link #LOOK_MS}. */
     public Complete complete(long nowMs) {
         if (!names.isEmpty() && (complete == null || complete.topics.isEmpty()) && nowMs >= lookAtMs) {
             lookAtMs = nowMs + LOOK_MS;
@@ -54,7 +54,7 @@ public final class ReplacedTopics {
         return Objects.requireNonNullElse(complete, Complete.NONE);
     }
 
-    /** Returns whether some topics will be completed without the user's help. */
+    /** Returns whether some topics are being replaced, and not all of them are known to wait for a halted source or job. */
     public boolean areUnderWay() {
         return !names.isEmpty() && !Complete.NONE.equals(complete);
     }

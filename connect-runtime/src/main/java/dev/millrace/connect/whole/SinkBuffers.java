@@ -29,7 +29,7 @@ public final class SinkBuffers {
 
     /** The sink's consumer and its brokers. */
     public interface Input {
-        /** Returns a negative number if the position is not known yet. */
+        /** Returns the offset that the consumer reads next; negative if that is not known yet. */
         long position(TopicPartition partition);
 
         void seek(TopicPartition partition, long offset);
@@ -40,7 +40,7 @@ public final class SinkBuffers {
             return records;
         }
 
-        /** Returns whether the connector has paused a partition. No source batch waits for it. */
+        /** Returns whether the connector has paused a partition. A source batch is delivered without waiting for a paused partition. */
         boolean isPaused(TopicPartition partition);
 
         /** Returns null if the brokers don't answer. */
@@ -48,7 +48,7 @@ public final class SinkBuffers {
         Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions);
     }
 
-    /** The size at which the records for one call of the connector are enough. A {@link SourceBatch} is never cut, so the last one may exceed it. */
+    /** The size at which a batch for the connector is full. A batch may be larger, for example to keep a {@link SourceBatch} whole. */
     static final long BATCH_BYTES = 2_000_000;
 
     final Input input;
@@ -66,7 +66,7 @@ public final class SinkBuffers {
         this.corrections = corrections;
     }
 
-    /** Starts the search for a later version of a row that the target has refused. Returns false if none can help, as for a row that no mirror wrote. */
+    /** Starts the search for a refused row's correction. Returns false if a search can't help, as in a plain partition whose last record no mirror wrote. */
     public boolean awaitCorrection(TopicPartition partition, long offset) {
         PartitionBuffer buffer = plain.get(partition);
         return (buffer == null ? stepped.containsKey(partition) : buffer.mirror != null)
@@ -148,7 +148,7 @@ public final class SinkBuffers {
                 .forEach(each -> input.seek(each, polled.records(each).get(0).offset()));
     }
 
-    /** Returns the first offset that is read and not released; negative if there is none. */
+    /** Returns the first offset of a partition that is buffered, or was dropped by parking; negative if there is none. */
     public long firstHeld(TopicPartition partition) {
         PartitionBuffer buffer = plain.getOrDefault(partition, stepped.get(partition));
         return buffer == null ? PartitionBuffer.NONE : buffer.firstOffset();
@@ -217,8 +217,8 @@ public final class SinkBuffers {
     }
 
     /**
-     * Buffers the polled records of the partitions that are delivered in steps, and returns the records of all other partitions. If a partition's buffer is
-     * empty, and its polled records all lie before {@code ends}, they go straight into {@code batch} instead.
+     * Buffers the polled records of the partitions that are delivered in steps, and returns the records of all other partitions. Records for a parked buffer
+     * are dropped. Records for an empty buffer go straight into {@code batch} if they all lie before {@code ends}.
      */
     ConsumerRecords<byte[], byte[]> take(
             ConsumerRecords<byte[], byte[]> polled,
@@ -245,7 +245,7 @@ public final class SinkBuffers {
         return new ConsumerRecords<>(others, Map.of());
     }
 
-    /** Returns whether all records before the ends are held or released. */
+    /** Returns whether the consumer has read each stepped partition up to its offset in {@code ends}. */
     boolean areRead(Map<TopicPartition, Long> ends) {
         return stepped.values().stream().allMatch(buffer -> Math.max(0, buffer.position(input)) >= buffer.endIn(ends));
     }

@@ -28,7 +28,7 @@ public final class SinkSteps {
         /** Seeks back in a partition, and drops its records that are buffered but not delivered. */
         void seek(TopicPartition partition, long offset);
 
-        /** Pauses exactly these partitions, and resumes the others that an earlier call has paused. */
+        /** Pauses these partitions for the open step, and lifts that pause from all others. */
         void hold(Set<TopicPartition> partitions);
 
         /** Returns false while the task has yet to get partitions of these topics. */
@@ -68,7 +68,7 @@ public final class SinkSteps {
      */
     private static final long STALL_MS = 2_000;
 
-    /** After this time without records, a task {@linkplain #rest rests} between its polls. */
+    /** After this time without records, a task may {@linkplain #rest rest} between its polls. */
     private static final long QUIET_MS = 3_000;
 
     private static final long REST_MS_PER_PARTITION = 2;
@@ -94,7 +94,7 @@ public final class SinkSteps {
     /** The end offsets up to which buffered records go to the writer. */
     private Map<TopicPartition, Long> ends = Map.of();
 
-    /** The first offsets of the step. */
+    /** The offset of the open step's first record in each partition. */
     private final Map<TopicPartition, Long> starts = new HashMap<>();
 
     /** The offsets that the open step has reached in the phase {@code STREAMING}. */
@@ -109,8 +109,8 @@ public final class SinkSteps {
     private boolean needsFlush;
 
     /**
-     * The end offsets of the topics without positions. These topics are paused during a step. So after a large step, the next step waits until they have
-     * reached these offsets, but at most until {@link #plainUntilMs}.
+     * The end offsets of the plain topics, which are paused during a step. After a large or failed step, the next step waits until those topics are read up to
+     * these offsets, but at most until {@link #plainUntilMs}.
      */
     private Map<TopicPartition, Long> plainEnds = Map.of();
 
@@ -267,8 +267,8 @@ public final class SinkSteps {
 
     /**
      * Ends the phase {@code STREAMING} if a position now covers the records that the step has delivered. Returns false if the step must be rolled back, mainly
-     * because other tables have waited too long for it. They wait at most as long as the step had run when their wait began, since a rollback loses at least
-     * that much work.
+     * because other tables have waited too long. A rollback loses the step's work, so the tables first wait as long as the step had run when their wait began,
+     * but at most {@link #PAUSE_MS_MAX}, and not at all once the step is stalled.
      */
     private boolean followStream(long nowMs) {
         Set<String> topics = goals.topics();
@@ -289,7 +289,7 @@ public final class SinkSteps {
         return goals.topics().containsAll(topics) && (phase == Phase.WRITING || nowMs - patienceMs < othersWaitSinceMs);
     }
 
-    /** Moves the goal to the newest position if the chosen one has expired or can't be reached. Returns false if the step must then start over. */
+    /** Replaces an expired goal with the newest one, and drops the unreachable ends of a stalled step. Returns false if the step must start over. */
     private boolean renewGoal(long nowMs) {
         if (phase == Phase.IDLE) {
             return true;
@@ -418,7 +418,7 @@ public final class SinkSteps {
         hasMore = buffers.hasSteppedRecords();
     }
 
-    /** Abandons the open step before the task seeks for a reason of its own. A step that is written in parts goes on. */
+    /** Abandons the open step before a seek that this class has not asked for. A step in the phase {@code IN_PARTS} goes on. */
     public void beforeSeek() {
         if (phase != Phase.IN_PARTS) {
             abandon();
@@ -437,7 +437,7 @@ public final class SinkSteps {
      */
     public long onFailure(long nowMs) {
         if (step != null || phase == Phase.IN_PARTS) {
-            // The next attempt takes later records too: they may correct the row, or bring its parent.
+            // The next attempt takes later records too: they may correct the refused row, or bring its parent.
             replaced.lookAgain();
         }
         if (step == null) {
@@ -465,7 +465,7 @@ public final class SinkSteps {
         return newest == null ? -1 : Math.min(watermark, newest.ends().getOrDefault(partition, 0L));
     }
 
-    /** Returns whether a step has failed, and none has succeeded since. */
+    /** Returns whether a step has failed and its retry is still outstanding. */
     public boolean isRetrying() {
         return failedEnds != null;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SourceBatch(String mirror, long number) {
 
-    /** Returns null for a record without a valid number. */
+    /** Returns null if the record's headers lack a valid number, or don't say who wrote the record. */
     static @Nullable SourceBatch of(ConsumerRecord<?, ?> record) {
         String number = text(record, Mirror.TRANSACTION);
         String mirror = number == null ? null : writerOf(record);

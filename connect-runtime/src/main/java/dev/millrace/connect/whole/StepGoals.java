@@ -69,8 +69,8 @@ final class StepGoals {
     }
 
     /**
-     * Reads the topic in which positions are announced to its end. That is done only after a rebalance, and when a polled or replaced topic is seen for the
-     * first time. Returns false if the reading fails; the caller must then poll the same records again.
+     * Reads all positions that were announced so far, but only after a rebalance, or if a polled or replaced topic is seen for the first time. Returns false if
+     * the reading fails; the caller must then poll the same records again.
      */
     boolean sync(Set<TopicPartition> polled) {
         List<String> unknown = Stream.concat(polled.stream().map(TopicPartition::topic), replaced.names().stream())

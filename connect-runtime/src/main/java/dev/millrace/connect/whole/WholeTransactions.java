@@ -19,20 +19,20 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which consumed records a sink gets next, so that each batch has only whole {@link SourceBatch}es, in the order of their numbers. This class handles
- * the topics without positions; {@link SinkSteps} handles the others.
+ * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}es, in the order of their numbers. Only a source batch that
+ * is too large for the memory is split. This class handles the topics without positions; {@link SinkSteps} handles the others.
  *
  * <p>As a rule, a source batch is written in one Kafka transaction, so a consumer sees its first record only after all its records are written. All its records
- * therefore lie below any high watermarks that are looked up afterwards. A source batch is whole when each partition has either been read up to its watermark,
- * or has delivered a record of another source batch. This test looks only at the buffered records, and remembers no earlier numbers. So it still works after a
- * seek, or when a mirror's numbers go back.
+ * therefore lie below any high watermarks that are looked up afterwards. A source batch is whole when each partition that may have its records is read up to
+ * its watermark, or to a record of another source batch. This test looks only at the buffered records, and remembers no earlier numbers. So it still works
+ * after a seek, or when a mirror's numbers go back.
  *
  * <p>A partition that is read far ahead of the others is parked: the consumer seeks to the partition's end, and seeks back when the records are needed. The
  * partition is not paused, because the consumer would keep a whole fetch in memory for each paused partition. Task's thread only.
  */
 final class WholeTransactions {
 
-    /** The most offsets that one poll covers: 500 records, each followed by a commit marker. */
+    /** A partition this close to its end counts as almost read. The number covers a poll of 500 records, each followed by a commit marker. */
     private static final int POLL_OFFSETS = 1_000;
 
     private final SinkBuffers buffers;
@@ -139,9 +139,7 @@ final class WholeTransactions {
         return batchBytes > before;
     }
 
-    /**
-     * Returns the source batch to deliver next for each mirror. That is the one with the lowest number among the source batches at the heads of the buffers.
-     */
+    /** Returns the next source batch of each mirror: the one with the lowest number among those at the heads of the buffers. */
     private Collection<SourceBatch> nextSourceBatches() {
         Map<String, SourceBatch> next = new LinkedHashMap<>();
         for (PartitionBuffer buffer : buffers.plain()) {
@@ -184,8 +182,8 @@ final class WholeTransactions {
             return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
         // An empty buffer may still get records of this source batch if the same mirror wrote its last record. If no
-        // mirror wrote that record, the topic's source may have become a mirror since. So only a record that arrived in
-        // or after the turn of the watermarks' lookup rules the partition out.
+        // mirror wrote that record, the topic's source may have become a mirror since. The partition is then ruled out
+        // only if that record arrived in or after the turn in which the watermarks were looked up.
         return !input.isPaused(buffer.partition)
                 && (buffer.mirror == null
                         ? buffer.arrivalTurn < limits.turn()

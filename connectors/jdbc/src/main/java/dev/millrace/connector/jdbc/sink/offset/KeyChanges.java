@@ -83,7 +83,7 @@ public final class KeyChanges {
         return lastLog;
     }
 
-    /** Returns the entries of each log. Call it once. */
+    /** Returns the gathered changes for each log. Call it only once. */
     Map<KeyLogs.Origin, long[]> entries() {
         Map<KeyLogs.Origin, long[]> changes = new HashMap<>();
         logs.forEach((origin, log) -> changes.put(origin, log.build().toArray()));

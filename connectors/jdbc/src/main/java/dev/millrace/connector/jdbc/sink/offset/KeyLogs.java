@@ -35,8 +35,8 @@ import org.jdbi.v3.core.statement.Query;
  * log's {@link Origin}. Each further row holds changes: hashes of keys that were written or deleted, as {@link KeySet} defines them. The offset column holds
  * the number of changes up to and including that row.
  *
- * <p>A task adds to a partition's logs only after it has updated the partition's stored offset in the same transaction. The database's lock on the row of that
- * offset thus keeps two tasks from adding to one log at once.
+ * <p>A transaction first moves a partition's stored offset, and then adds to the partition's logs. The database's lock on the offset's row thus keeps two tasks
+ * from adding to one log at once.
  */
 public final class KeyLogs {
 
@@ -53,10 +53,7 @@ public final class KeyLogs {
     }
 
     public record Log(String owner, String id, Origin origin) {
-        /**
-         * Returns whether the log is sealed: closed for good, because its topic was recreated or its partition is written again from the beginning. Tasks find
-         * their log by an id that is derived from its origin. Sealing replaces that id with a random one, so no task adds to the log any more.
-         */
+        /** Returns whether the log is sealed, that is, closed for good. Tasks find a log by an id derived from its origin, and sealing makes that id random. */
         public boolean isSealed() {
             return !id.equals(origin.id());
         }
@@ -70,8 +67,8 @@ public final class KeyLogs {
     private static final int FIRST = -2;
 
     /**
-     * Stands in place of the number of changes, to mark a log that has got too many keys. Such a log takes no more changes. It keeps only a sample of its keys,
-     * which is enough to recognize the source of its rows.
+     * Replaces the number of changes in the last row of a log that has too many keys. Such a log takes no more changes, and keeps only a sample of its keys.
+     * The sample is enough to recognize the source of the log's rows.
      */
     private static final long OVERFLOWED = -1;
 
@@ -214,7 +211,7 @@ public final class KeyLogs {
         return end(handle, log).filter(end -> end.changes() == OVERFLOWED).isPresent();
     }
 
-    /** Returns the keys that are written, and not deleted since. */
+    /** Returns the hashes of the keys that were written and not deleted since. For a log that has overflowed, the result is only a sample. */
     public LongStream keys(Handle handle, Log log) {
         long[] changes = rows(handle, log, columns.subList(4, 5), " DESC")
                 .mapTo(String.class)
@@ -259,8 +256,8 @@ public final class KeyLogs {
     }
 
     /**
-     * Seals the logs of topics that are gone, so that no task adds to them. The keys in a sealed log identify former rows: rows that an earlier topic has left
-     * in the table. Such a row may be deleted later, unless a present topic has written its key again.
+     * Seals this connector's matching logs, because their topic was recreated or their partition is written again from its beginning. No task adds to a sealed
+     * log. The rows with its keys may be deleted later, unless a present topic has written those keys again.
      */
     void seal(Predicate<Origin> isGone) {
         invalidate();
@@ -287,8 +284,8 @@ public final class KeyLogs {
     }
 
     /**
-     * Stores a checksum of the settings that select the rows of these topics. A checksum is kept only for a topic that has a key log: topics without a log are
-     * skipped, and their old checksums are deleted.
+     * Stores, for each of these topic ids, a checksum of the settings that select the topic's rows. Only topics with a key log get a checksum, and the stored
+     * checksums of all topics without a log are deleted.
      */
     public void noteInput(Set<String> topicIds, long checksum) {
         Map<String, Long> stored = inputs();
@@ -306,10 +303,7 @@ public final class KeyLogs {
         }
     }
 
-    /**
-     * Keeps the connector's tasks from writing until the transaction of {@code handle} ends. To that end, it locks the rows of their stored offsets with an
-     * UPDATE that changes no value.
-     */
+    /** Keeps the connector's tasks from moving their stored offsets until the transaction of {@code handle} ends, by an UPDATE that changes no value. */
     public void lock(Handle handle) {
         handle.execute(dialect.update(table, columns.subList(0, 1), columns.subList(0, 1)), connector, connector);
     }

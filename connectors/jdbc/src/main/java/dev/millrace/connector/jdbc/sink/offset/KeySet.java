@@ -7,8 +7,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of row keys, each represented by a hash of 63 bits in a long. The set is built from a list of changes. In a change, the remaining lowest bit is 1 if
- * the key was deleted, and 0 if it was written. The hashes are stored in the target database, so the hash function must never change. One thread.
+ * A set of row keys, each represented by a 63-bit hash. The set is built from a list of changes. A change is a long with the hash in its upper 63 bits, and
+ * with 1 in its lowest bit if the key was deleted. The hashes are stored in the target database, so the hash function must never change. One thread.
  */
 public final class KeySet {
 
@@ -27,7 +27,7 @@ public final class KeySet {
         }
     }
 
-    /** Hashes the {@link dev.millrace.connector.jdbc.sink.row.value.ColumnText} of a row's first columns. */
+    /** Returns the hash of a row's key, which is the first {@code keys} texts. The texts have the form that {@code ColumnText} defines. */
     public static long hash(@Nullable String[] texts, int keys) {
         return RecordDigest.hashOfTexts(texts, keys) & ~DELETED;
     }

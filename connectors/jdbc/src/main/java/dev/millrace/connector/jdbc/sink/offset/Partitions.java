@@ -53,10 +53,7 @@ public final class Partitions {
         private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
         private final Map<TopicPartition, StoredOffset> moved;
 
-        /**
-         * @param covered null if {@code done} lists all finished records. If {@code done} may list only the last record of each partition, this parameter has
-         *     all records that the offsets move past
-         */
+        /** @param covered all records that the offsets move past, if {@code done} may list only the last record of each partition; else null */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
             progress.split(done, ending, afterStored);
             progress.split(later, beforeStored, beginning);
@@ -154,10 +151,10 @@ public final class Partitions {
 
     private final Map<TopicPartition, Optional<StoredOffset>> offsetsBeforeStep = new HashMap<>();
 
-    /** The topics that were created again with fewer partitions. */
+    /** The topics that were recreated without a partition from which the sink had written rows without a key. */
     private final Set<String> shrunk = new HashSet<>();
 
-    /** The stored offsets of the connector's other tasks, as last read. */
+    /** The stored state of the connector's partitions that this task does not have, as of the last {@link #reload()}. */
     private Map<TopicPartition, Stored> others = Map.of();
 
     /** @param offsets null when the offsets are stored only in the consumer group */
@@ -173,7 +170,7 @@ public final class Partitions {
         this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
     }
 
-    /** Returns the offsets to read from, for the partitions that have one in the database. */
+    /** Starts to track partitions, and returns the offsets to seek to. A partition that is missing from the result keeps the worker's offset. */
     public Map<TopicPartition, Long> open(
             Collection<TopicPartition> partitions, Map<String, String> topicIds, TableSinkContext worker) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
@@ -205,9 +202,8 @@ public final class Partitions {
     }
 
     /**
-     * Seeks to the beginning of each partition that has lost exactly one written record, its last. The sink normally starts by reading that record again, to
-     * check it. Such a partition would then deliver nothing, and the loss would go unnoticed. Reading from the beginning delivers an earlier record than the
-     * sink expects, which reveals the loss.
+     * Seeks to the beginning of each partition that has lost only the last record that the sink has written. Reading normally starts at that record, to check
+     * it, so the partition would deliver nothing and the loss would go unnoticed. An earlier record reveals the loss.
      */
     private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
         Set<TopicPartition> withOffset = seeks.keySet().stream()
@@ -266,7 +262,7 @@ public final class Partitions {
                 == 1;
     }
 
-    /** Returns whether one of this task's partitions of a topic has written records. */
+    /** Returns whether one of this task's partitions of a topic has a stored offset above 0. */
     public boolean hasOffsetOf(String topic) {
         return progress.partitions().stream()
                 .filter(partition -> partition.topic().equals(topic))
@@ -312,7 +308,7 @@ public final class Partitions {
         return irregular.isEmpty() || records.stream().map(Progress::partition).noneMatch(irregular::contains);
     }
 
-    /** Keeps or undoes the moves that were {@linkplain Move#applied applied}. */
+    /** Ends a step. If its transaction was not committed, the task goes back to the offsets that it had before the step's {@link Move#applied} calls. */
     public void endStep(boolean isCommitted) {
         if (!isCommitted) {
             offsetsBeforeStep.forEach((partition, offset) -> progress.setStored(partition, offset.orElse(null)));
@@ -325,7 +321,7 @@ public final class Partitions {
         return progress.takeSeeks(waiting.halted());
     }
 
-    /** Prepares to move the stored offsets past the records that are {@code done}, and past the {@code later} ones, which begin to wait. */
+    /** Prepares to move the stored offsets past the finished records ({@code done}), and past those that must wait for a foreign key ({@code later}). */
     public Move move(List<SinkRecord> done, List<SinkRecord> later) {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
     }
@@ -353,7 +349,7 @@ public final class Partitions {
         }
     }
 
-    /** Reads the stored offsets again, and rewinds each partition for which the database lacks records, as after a failover. */
+    /** Reads the stored offsets again. Rewinds each partition that has lost commits, as after a failover, or whose waiting records differ from the task's. */
     public void reload() {
         if (offsets != null) {
             waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));
@@ -384,7 +380,7 @@ public final class Partitions {
         }
     }
 
-    /** Returns the offsets that the worker is to read on from. Call it when a batch is done. */
+    /** Resolves stale offsets, forgets waiting records that their topics have lost, and returns the seeks that the worker must make. Call it after a batch. */
     public Map<TopicPartition, Long> endBatch() {
         Map<TopicPartition, Long> seeks = new HashMap<>();
         if (offsets != null && restarts != null) {

@@ -37,8 +37,8 @@ public final class Progress {
          */
         REWINDING,
         /**
-         * Records are read and dropped, to be read again later, because the partition is halted behind its waiting rows. The partition is not paused, since
-         * the arriving records show whether the topic's source is still writing.
+         * Records are dropped, to be read again later, because the partition is halted until its rows stop waiting for a foreign key. The consumer is not
+         * paused, since the arriving records show whether the topic's source is still writing.
          */
         SKIMMING,
         /** Records are dropped because the stored offset is a {@link StaleOffset}. */
@@ -65,10 +65,10 @@ public final class Progress {
 
         Reading reading = Reading.NORMAL;
 
-        /** The offset at which reading began, to go back to if the database has no stored offset. */
+        /** The offset to rewind to if the database has no usable stored offset: 0, or the first accepted offset if reading began at the worker's offset. */
         long start = NONE;
 
-        /** The offset of the first dropped record, from which the worker must deliver again; else {@link #NONE}. */
+        /** The offset from which a rewound or halted partition must be delivered again; else {@link #NONE}. */
         long resumeAt = NONE;
 
         /** The offset after the last record that was accepted rather than dropped. */
@@ -77,7 +77,7 @@ public final class Progress {
         /** The offset after the highest record that {@link Progress#fresh} has got, whether accepted or dropped. */
         long seen;
 
-        /** Whether the worker is to seek forward to {@link #seen}. The task drops the records of a halted partition, and need not get those again that it has seen. */
+        /** Whether the worker is to seek forward to {@link #seen}, since the earlier records of this halted partition would only be dropped again. */
         boolean skipsToSeen;
 
         boolean begun;
@@ -163,7 +163,7 @@ public final class Progress {
         return state(partition).hasOffsetOfOtherTopic();
     }
 
-    /** Splits records into those before their partition's stored offset, which were left waiting earlier, and the others. */
+    /** Splits records into those before their partition's stored offset and the others. A record before the stored offset has waited for a foreign key. */
     void split(List<SinkRecord> records, List<SinkRecord> beforeStored, List<SinkRecord> others) {
         TopicPartition partition = null;
         StoredOffset stored = null;
@@ -307,7 +307,7 @@ public final class Progress {
         return null;
     }
 
-    /** Returns whether a partition's records are simply written in their order. */
+    /** Returns whether a partition's records are accepted rather than dropped, and none of its waiting records has yet to be delivered again. */
     boolean isRegular(TopicPartition partition) {
         return state(partition).reading == Reading.NORMAL
                 && state(partition).unread.isEmpty();
@@ -324,7 +324,7 @@ public final class Progress {
                 .toList();
     }
 
-    /** Returns the offsets of waiting records that the topic no longer has. The result is a view: clearing it forgets them. */
+    /** Returns the offsets of waiting records that the worker has passed without delivering them. The result is a view: clearing it forgets them. */
     SortedSet<Long> vanished(TopicPartition partition) {
         PartitionState state = state(partition);
         return state.unread.headSet(state.accepted);
@@ -350,7 +350,7 @@ public final class Progress {
         return seeks;
     }
 
-    /** Returns the offset of the first record that was dropped and must be delivered again; {@code Long.MAX_VALUE} if there is none. */
+    /** Returns the offset from which a rewound or halted partition must be delivered again; {@code Long.MAX_VALUE} if there is none. */
     long firstDropped(TopicPartition partition) {
         PartitionState state = states.get(partition);
         return state == null || state.resumeAt == NONE ? Long.MAX_VALUE : state.resumeAt;

@@ -49,7 +49,7 @@ public final class RowsToReplace {
         }
     }
 
-    /** The columns of a table from which its rows' hashes are computed: the key, or else all columns that the sink has written. */
+    /** The columns of a table from which a row's hash is computed: the key if the sink replaces rows by key, and else all columns that the sink writes. */
     public record Form(List<String> table, List<String> columns, boolean isKey) {}
 
     private final Database database;
@@ -155,7 +155,7 @@ public final class RowsToReplace {
         return all == listed.get() ? OptionalLong.of(all) : OptionalLong.empty();
     }
 
-    /** Returns whether a table has rows that are in no topic's list. */
+    /** Returns whether a table has rows that are in no topic's list. Returns false if no list names the table, even if the table has rows. */
     public boolean hasOthers(Catalog.Table table) {
         var listed = new AtomicLong();
         long all = 0;

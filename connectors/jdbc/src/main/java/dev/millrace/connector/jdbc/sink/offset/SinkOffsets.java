@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SinkOffsets {
 
-    /** Another task has moved the offset, so the known offset and the batch are stale. */
+    /** Another task has moved a stored offset or written a waiting record, so this task's offsets and batch are outdated. */
     public static final class MovedException extends RuntimeException {
         private MovedException(TopicPartition partition) {
             super(partition + " is written by another task too", null, false, false);
@@ -58,7 +58,7 @@ public final class SinkOffsets {
     /**
      * The state of a partition in the database.
      *
-     * @param offset null when nothing of the partition has been written
+     * @param offset null if no offset is stored for the partition
      * @param waiting the offsets before the stored offset whose records are not written
      * @param otherTable the table that has the records before the stored offset, if the settings name another
      */
@@ -97,7 +97,7 @@ public final class SinkOffsets {
     private final JdbcSinkConfig config;
     private final String connector;
 
-    /** The table's name and those of {@link #COLUMNS}, as they are in the database. */
+    /** The name of the table of offsets. {@link #findTable} sets it, and the column names below, to the database's spelling. */
     private TableName table;
 
     private List<String> columns = COLUMNS.stream().map(Column::name).toList();
@@ -247,7 +247,7 @@ public final class SinkOffsets {
         return config.rowRules().tables().spelling(topic);
     }
 
-    /** Returns the values of the columns after the key. */
+    /** Returns the values of a stored offset's row, without the columns of the primary key. */
     private List<@Nullable Object> values(TopicPartition partition, StoredOffset offset) {
         RecordDigest keyless = offset.keyless();
         List<@Nullable Object> all = Arrays.<@Nullable Object>asList(
@@ -267,7 +267,7 @@ public final class SinkOffsets {
         return REQUIRED.size() + index < columns.size() ? row.getString(REQUIRED.size() + index) : null;
     }
 
-    /** Returns the state of each partition that the connector has written. */
+    /** Returns the state of each partition for which the connector has a stored offset. */
     public Map<TopicPartition, Stored> read() {
         return database.call(this::read);
     }
@@ -302,7 +302,7 @@ public final class SinkOffsets {
         return all.values().stream().allMatch(stored -> stored.waiting().isEmpty()) ? offsets : Map.of();
     }
 
-    /** Returns for each topic how many of its offsets the sink has dealt with: those before the stored offsets, except for the records that still wait. */
+    /** Returns each topic's progress: the sum of its stored offsets, minus the number of its records that still wait for a foreign key. */
     public Map<String, Long> progressByTopic() {
         Map<String, Long> progress = new HashMap<>();
         read().forEach((partition, stored) -> {
@@ -312,7 +312,7 @@ public final class SinkOffsets {
         return progress;
     }
 
-    /** Notes waiting records in the transaction that moves the stored offsets past them. */
+    /** Inserts a row for each waiting record. Call it in the transaction that moves the stored offsets past these records. */
     void beginWait(Handle handle, List<SinkRecord> records) throws SQLException {
         if (records.isEmpty()) {
             return;
@@ -331,9 +331,9 @@ public final class SinkOffsets {
     }
 
     /**
-     * Removes waiting records in the transaction that writes them.
+     * Deletes the rows that mark these records as waiting. Call it in the transaction that writes the records.
      *
-     * @throws MovedException when another task has written one
+     * @throws MovedException if one of the rows is missing, as when another task has written its record
      */
     void endWait(Handle handle, TopicPartition partition, List<Long> offsets) {
         if (deleteWaiting(handle, partition, offsets) != offsets.size()) {
@@ -428,10 +428,7 @@ public final class SinkOffsets {
         }
     }
 
-    /**
-     * Rolls back the idle transactions that lost workers have left open, since those keep rows in the table of offsets locked. Returns whether there was such a
-     * transaction.
-     */
+    /** Ends the sessions that have been idle too long in a transaction on the table of offsets, as after a worker was lost. Returns whether there was one. */
     public boolean endIdleTransactions() {
         String query = dialect.endIdleTransactions();
         if (query == null || config.idleTimeoutMs() == 0) {

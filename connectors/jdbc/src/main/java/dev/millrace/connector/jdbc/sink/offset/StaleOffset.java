@@ -21,7 +21,7 @@ record StaleOffset(
         boolean hasWaitingRows) {
 
     enum Cause {
-        /** The topic was deleted and created again, or the cluster is another one. */
+        /** The topic was deleted and created again, or the sink now reads from another Kafka cluster. */
         OTHER_TOPIC,
         /** The topic has the same id, and has lost its last records, as in a power failure. */
         LOST_RECORDS,

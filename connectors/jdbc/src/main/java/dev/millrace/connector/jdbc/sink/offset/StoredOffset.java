@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The offset that the sink stores in its target for a partition, with the facts that identify the topic.
  *
  * @param next the offset to read next
- * @param timestamp of the record before {@code next}; null when the record had none, or when an administrator has set the offset
+ * @param timestamp of the record before {@code next}; null if the record had none, or if the offset was set or reset without writing a record
  * @param topicId null if unknown; then only the timestamp distinguishes the topic from another one of the same name
  * @param keyless the digest of the written records without a key; null if unknown
  */
@@ -35,7 +35,7 @@ record StoredOffset(
         return topicId != null && id != null && !topicId.equals(id);
     }
 
-    /** Returns the offset to start reading at. That is one record early if its timestamp is known, so that the sink can check that the topic is the same. */
+    /** Returns the offset to start reading at. If the last written record's timestamp is known, reading starts at that record, to check that it is the same. */
     long readFrom() {
         return timestamp == null || next == 0 ? next : next - 1;
     }

@@ -31,13 +31,13 @@ public final class TableNotes {
     /**
      * The table of offsets.
      *
-     * @param columns those for connector, topic, partition, offset, and any text
+     * @param columns the names of five of its columns: connector, topic, partition, offset, and a text column that holds the notes
      */
     public record Store(TableName table, List<String> columns) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(TableNotes.class);
 
-    /** The prefix of the connector's name in the notes' rows. It keeps them apart from the connector's offsets, which are read often. */
+    /** Precedes the connector's name in the rows of notes, so that the frequent query for the connector's offsets does not return those rows. */
     private static final String OWNER = "tables of ";
 
     private static final int NO_PARTITION = -1;
@@ -105,7 +105,7 @@ public final class TableNotes {
         }
     }
 
-    /** Returns the connector's note for the table that the settings name; null without one. */
+    /** Returns this connector's note for a table, which is named as in the settings; null if there is none. */
     @Nullable
     TableNote of(TableName wanted) {
         String name = wanted.toString();
@@ -136,8 +136,8 @@ public final class TableNotes {
     }
 
     /**
-     * Returns whether a table is still the one that a sink has made, and has not been dropped and created again. The table's id must equal the id in the note.
-     * There is one exception: if the table of offsets has a new id too, the database was restored from a dump, and the table still counts as the sink's.
+     * Returns whether a sink has made a note's table, and the table was not dropped and created again since: its id must equal the id in the note. But if the
+     * id of the table of offsets has changed, the database was restored from a dump, so the table counts as the sink's whatever its id.
      */
     boolean isStillMade(TableNote note) {
         TableNote.Made made = note.made();
@@ -173,7 +173,7 @@ public final class TableNotes {
                 .toList();
     }
 
-    /** Returns the notes of all connectors, the own ones first. */
+    /** Returns this connector's notes, followed by those of other connectors as of the last {@link #reload}. */
     Stream<TableNote> all() {
         return Stream.concat(own().stream(), others.stream());
     }
@@ -200,7 +200,7 @@ public final class TableNotes {
         }
     }
 
-    /** Returns the tables whose notes this task has left without a stamp since the last call. */
+    /** Returns the tables for which {@link #put} has stored a note without a {@linkplain TableNote#stamp stamp} since the last call. */
     Set<TableName> takeUnstamped() {
         Set<TableName> taken = Set.copyOf(unstamped);
         unstamped.clear();
@@ -236,7 +236,7 @@ public final class TableNotes {
         return isReplaced.get();
     }
 
-    /** Writes a note in the caller's transaction. This object sees the change only after a {@link #reload}. */
+    /** Writes a note in the caller's transaction. A cached copy of the note stays unchanged until the next {@link #reload}. */
     void write(Handle handle, TableNote note) {
         write(handle, Objects.requireNonNull(store), note);
     }

@@ -18,17 +18,14 @@ public final class ForeignChanges {
     private final DescribedTables described;
     private final Predicate<String> hasAllRows;
 
-    /**
-     * @param hasAllRows tells whether a topic's table is expected to keep all rows of the topic. From any other table, users may delete old rows without
-     *     causing a warning
-     */
+    /** @param hasAllRows whether a topic's table must keep all rows of its source. Other tables cause a warning only if they are dropped or emptied */
     public ForeignChanges(SinkParts parts, DescribedTables described, Predicate<String> hasAllRows) {
         this.parts = parts;
         this.described = described;
         this.hasAllRows = hasAllRows;
     }
 
-    /** Warns if a table was emptied, altered or has lost rows since the sink's last look at it. */
+    /** Warns if a table was dropped, emptied or altered, or has lost rows since the count {@code before}, or if a trigger or rule has left rows out. */
     void check(TableName table, Set<String> topics, Count before, Count now) {
         boolean isAltered = described.stamps().renew(table);
         if (isAltered) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains a table that tells readers of the target how fresh each table is: the column {@code AS_OF} has the time of the source's state that the table shows.
- * The freshness table is in the same schema as the table of offsets. Task's thread only.
+ * The freshness table is in the same schema as the table of offsets. One thread.
  */
 final class FreshnessTable {
     private static final List<Column> COLUMNS = List.of(
@@ -31,9 +31,7 @@ final class FreshnessTable {
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
             new Column("AS_OF", Schema.INT64_SCHEMA, false));
 
-    /**
-     * After each update of the freshness table, the next update waits this long for every row written. So even an idle sink writes at most 20 rows a second.
-     */
+    /** The pause after an update of the freshness table, for each row that the update has written. It limits the writes to 20 rows a second. */
     private static final long PAUSE_MS_PER_ROW = 50;
 
     private record Row(String table, String connector) {}
@@ -117,8 +115,8 @@ final class FreshnessTable {
     }
 
     /**
-     * Returns the rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted only if it is known to have read from this
-     * Kafka cluster. A sink of another cluster is unknown here too, but may still be running, so its rows are not returned.
+     * Returns the rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted if the workers don't know it although it has
+     * read from this Kafka cluster. A sink of another cluster may still be running, so its rows stay.
      */
     private Stream<Row> ofFormerSinks(Set<Row> rows, Set<String> current, TargetFigures figures) {
         List<Row> unknown = rows.stream()

@@ -14,8 +14,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes former rows: rows that an earlier topic has written to a table, and that no present topic has written again. The {@link KeyLogs} identify them. The
- * key of a former row is in a sealed log, which is the closed log of an earlier topic, and in no live log, which is the log of a present topic.
+ * Deletes former rows: rows that an earlier topic has written to a table, and that no present topic has written again. In the {@link KeyLogs}, the key of a
+ * former row is in a sealed log (the closed log of an earlier topic), but in no live log (the log of a present topic).
  */
 final class JdbcFormerRows implements FormerRows {
 
@@ -138,8 +138,8 @@ final class JdbcFormerRows implements FormerRows {
     }
 
     /**
-     * Runs at the start of each transaction of deletes. It blocks the sink's tasks until that transaction ends, and throws if a task has meanwhile written one
-     * of the keys that are to be deleted.
+     * Runs at the start of each transaction of deletes. It locks the sink's stored offsets until that transaction ends, and throws if a task has meanwhile
+     * written one of the keys that are to be deleted.
      */
     private void requireUnwritten(Handle handle) {
         logs.lock(handle);

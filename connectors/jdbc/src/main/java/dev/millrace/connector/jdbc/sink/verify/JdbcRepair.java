@@ -107,7 +107,7 @@ final class JdbcRepair implements TargetRepair {
         removalCount = 0;
     }
 
-    /** Deletes the pending rows of the chosen tables, and returns whether there were any. */
+    /** Carries out the pending deletes of the chosen tables, and returns whether there were any. */
     private boolean removeFrom(Predicate<Target> isChosen) {
         int before = removals.size();
         for (String table : List.copyOf(removals.keySet())) {
@@ -205,8 +205,8 @@ final class JdbcRepair implements TargetRepair {
     }
 
     /**
-     * Chooses how to write a row that the sink would normally insert. If the row replaces a wrong row with the same key, it is written as an update or upsert.
-     * Unlike a delete and an insert, that keeps the columns that other writers have filled, and the child rows that refer to the row.
+     * Chooses how to write a row that the sink would normally insert: as an upsert if the sink replaces rows by key, as an update if a wrong row has the same
+     * key, and else as an insert. Unlike a delete and an insert, an upsert or update keeps the row's child rows and the columns that others have filled.
      */
     private SinkRow.Action actionOf(SinkRecord record, SinkRow inserted) throws RowException {
         if (isByKey(inserted.target().keys())) {

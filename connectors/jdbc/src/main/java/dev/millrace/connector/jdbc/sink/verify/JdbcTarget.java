@@ -116,8 +116,8 @@ public final class JdbcTarget implements SinkTarget {
     }
 
     /**
-     * Reads a table, and returns the stored offsets that its rows correspond to. The offsets are read just before and just after the query starts. If the two
-     * readings keep differing, the offsets are unknown, and the result is empty.
+     * Reads a table, and returns the stored offsets that its rows correspond to. The result is empty if those offsets are unknown: they kept changing as the
+     * scan began, or they changed during a scan that does not read a single snapshot.
      */
     private Map<TopicPartition, Long> read(
             String table, Consumer<TargetRow> rows, Supplier<Map<TopicPartition, Long>> offsets) {

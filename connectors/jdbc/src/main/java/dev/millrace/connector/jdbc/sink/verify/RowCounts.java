@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * program has changed the table. Task's thread only.
  */
 final class RowCounts {
-    /** For a table with more rows than this, the server's estimate replaces a count. */
+    /** If the server estimates more rows than this for a table, the estimate replaces a count. */
     private static final long EXACT_MAX = 100_000;
 
     private static final long WITHOUT_ESTIMATE_MAX = 1_000_000;
@@ -48,7 +48,7 @@ final class RowCounts {
 
         /**
          * Returns whether the table has lost more rows between this count and a later one than the sink can have deleted, at one row for each record written in
-         * between. If this count is an estimate, only half of it is relied on, since an estimate may be too high.
+         * between. A count above {@code EXACT_MAX} may be an estimate that is too high, so only half of it is relied on.
          */
         boolean hasLostRowsBy(Count later) {
             long surely = rows > EXACT_MAX ? rows / 2 : rows;
@@ -71,7 +71,7 @@ final class RowCounts {
         this.clockMs = clockMs;
     }
 
-    /** Counts some tables, and returns the last known rows by topic. */
+    /** Counts some tables if a round is due, and returns the last known number of rows for each topic. */
     Map<String, Long> update(Map<TableName, Set<String>> tables) {
         long startMs = clockMs.getAsLong();
         if (startMs >= dueMs) {

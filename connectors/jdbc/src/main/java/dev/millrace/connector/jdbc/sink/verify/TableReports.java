@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the tables' row counts to the worker, and writes their freshness to the target. A failure here never stops the sink. Task's thread only. */
+/** Reports the tables' row counts to the worker, and writes their freshness to the target. A database failure is only logged. Task's thread only. */
 public final class TableReports {
     private static final Logger LOG = LoggerFactory.getLogger(TableReports.class);
     private static final long RETRY_MS = 60_000;
@@ -64,8 +64,8 @@ public final class TableReports {
     }
 
     /**
-     * Returns the tables of these topics, each with the topics that are written to it. Staging tables are left out. If any name has a schema, the names without
-     * a schema are left out too, since those were noted for tables that were not created yet.
+     * Returns the tables of these topics, each with all topics that are written to it. Staging tables are left out. If any table name has a schema, the names
+     * without a schema are left out too, since they date from before their tables were created.
      */
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
