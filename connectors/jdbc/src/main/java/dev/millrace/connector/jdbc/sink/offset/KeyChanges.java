@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the hashes of the keys that one transaction writes or deletes, for the {@link KeyLogs}. */
+/** Gathers, for the {@link KeyLogs}, the key hashes of the rows that one transaction writes, deletes, or makes wait for a foreign key. */
 public final class KeyChanges {
 
     private final Dialect dialect;

@@ -29,7 +29,7 @@ import org.jdbi.v3.core.statement.Query;
 
 /**
  * Stores which keys each partition has written to each table, in one log for each partition and table. After a topic is deleted, these logs are the only way to
- * tell that topic's rows from the rows of other writers. A log is extended in the same transaction that writes the rows.
+ * tell that topic's rows from the rows of other writers. A key is logged in the transaction that writes its row, or makes the row wait.
  *
  * <p>A log is stored as a series of rows in the table of offsets, which have the numbers -2, -3 and so on in the partition column. The first row holds the
  * log's {@link Origin}. Each further row holds changes: hashes of keys that were written or deleted, as {@link KeySet} defines them. The offset column holds
