@@ -38,12 +38,16 @@ enum BrokenRule {
             void sendPart() {
             """),
     IGNORES_MOVED_OFFSETS(
-            WHOLE_STATES, "connector.jdbc.sink.offset.SinkOffsets", """
+            Scenario.WAKING_SINK,
+            WHOLE_STATES,
+            "connector.jdbc.sink.offset.SinkOffsets",
+            """
             if (to.size() > 1 && dialect.countsRowsOfBatches()) {
                 update.addBatch();
                 batched.add(partition);
             } else if (update.executeUpdate() != 1)
-            """, "if (update.executeUpdate() < 0)"),
+            """,
+            "if (update.executeUpdate() < 0)"),
     EMPTIES_TABLE_BEFORE_STEP(WHOLE_STATES, "connector.jdbc.sink.write.Replacement", """
                     if (isAtPosition && store().read().containsKey(topic)) {
                         warnOfParts(topic);
@@ -67,7 +71,12 @@ enum BrokenRule {
                 try {
                     if (store().read().containsKey(topic)) {
             """),
-    IS_NEVER_BEHIND(TRUE_VERDICTS, "pipeline.verdict.Upstream", "delayMs > StageReader.BEHIND_MS", "false"),
+    IS_NEVER_BEHIND(
+            Scenario.LONG_DELAY,
+            TRUE_VERDICTS,
+            "pipeline.verdict.Upstream",
+            "delayMs > StageReader.BEHIND_MS",
+            "false"),
 
     COMPARES_BEFORE_LOG_HAS_PASSED(
             WHOLE_STATES,
@@ -79,7 +88,7 @@ enum BrokenRule {
             "connect.task.mirror.MirrorOutbox",
             "delivery.rollBack(); offsets.onAbort();",
             "delivery.rollBack();"),
-    SKIPS_RECORDS_OF_EARLIER_TERM(WHOLE_STATES, "streams.lockstep.StepLeader", """
+    SKIPS_RECORDS_OF_EARLIER_TERM(Scenario.KILLED_JOB, WHOLE_STATES, "streams.lockstep.StepLeader", """
             if (!knowsEarlierRecords) {
                 knowsEarlierRecords = true; // No report has the records of earlier terms.
                 internalLookup.get().forEach(this::onWritten);
@@ -103,7 +112,14 @@ enum BrokenRule {
     // The product has had these defects. A seed's steps shift with each change of the code, so the defects are kept in
     // place of their seeds.
     CHANGES_TABLE_OF_OPEN_LOAD(
-            HEALING, "connector.jdbc.sink.write.StepAttempts", "given.restarts() == 0 || hasAlteredNewTable", "false"),
+            Scenario.CHANGED_FIRST_LOAD,
+            HEALING,
+            "connector.jdbc.sink.write.StepAttempts",
+            """
+            hasAlteredNewTable = true;
+            if (replacement.follow(record, alteration) && replacement.followedChanges() > before)
+            """,
+            "if (replacement.follow(record, alteration) && before < 0)"),
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.mirror.LogFollower",
@@ -112,31 +128,61 @@ enum BrokenRule {
     JUDGES_BY_BACKLOGS_ALONE(
             TRUE_VERDICTS, "pipeline.verdict.Upstream", "stage.times().get(writer.name())", "(SourceTime) null"),
     IS_NEVER_STALE_BEHIND_PAUSE(
-            TRUE_VERDICTS, "pipeline.verdict.Upstream", "(isLoaded || isStopped)", "!isLoading && !isStopped"),
+            Scenario.LONG_DELAY,
+            TRUE_VERDICTS,
+            "pipeline.verdict.Upstream",
+            "(isLoaded || isStopped)",
+            "!isLoading && !isStopped"),
     DATES_VIEW_BY_NEWEST_POSITION(
             TRUE_VERDICTS, "connect.position.PositionTimes", "!read.isBehind(ends, topics)", "true"),
-    LISTS_UNFILLED_TABLE(WHOLE_STATES, "connect.position.Announcer", "!isLoading && stored.states.isEmpty()", "false"),
+    LISTS_UNFILLED_TABLE(
+            Scenario.CHANGED_FIRST_LOAD,
+            WHOLE_STATES,
+            "connect.position.Announcer",
+            "!isLoading && stored.states.isEmpty()",
+            "false"),
     KEEPS_OUTDATED_VIEW_GREEN(
             TRUE_VERDICTS, "pipeline.operate.replan.PlanWatch", "!found.isEmpty() && keepsPlan(job)", "job == null"),
     RECOMPUTES_WITH_OUTDATED_PLAN(HEALING, "pipeline.operate.rewind.Rewind", "plans.forEach(this::deploy);", ""),
     KEEPS_FORMER_ROWS_GREEN(
-            TRUE_VERDICTS, "connector.jdbc.sink.offset.Restarts", "Code.UNVERIFIED.warn(", "Code.OTHER.warn("),
+            Scenario.SECOND_DEPLOYMENT,
+            TRUE_VERDICTS,
+            "connector.jdbc.sink.offset.Restarts",
+            "Code.UNVERIFIED.warn(",
+            "Code.OTHER.warn("),
     KEEPS_LOST_BEGINNING_GREEN(
-            TRUE_VERDICTS, "connect.task.sink.SinkOffsetReset", "Code.LOST_BEGINNING.warn(", "Code.OTHER.warn("),
+            Scenario.LOST_RECORDS,
+            TRUE_VERDICTS,
+            "connect.task.sink.SinkOffsetReset",
+            "Code.LOST_BEGINNING.warn(",
+            "Code.OTHER.warn("),
     TRUSTS_RELOAD_AFTER_LOSS(
+            Scenario.LOST_RECORDS,
             TRUE_VERDICTS,
             "pipeline.operate.maintenance.Doubts",
             "store(worker, connector, hasEnded, doubts)",
             "store(worker, connector, hasEnded, List.of())"),
-    KEEPS_EDITED_TARGET_GREEN(TRUE_VERDICTS, "pipeline.operate.maintenance.Sweeper", "scrubber.scrubIfDue();", ""),
+    KEEPS_EDITED_TARGET_GREEN(
+            Scenario.EDITED_TARGET,
+            TRUE_VERDICTS,
+            "pipeline.operate.maintenance.Sweeper",
+            "scrubber.scrubIfDue();",
+            ""),
     DATES_REPLACED_ROWS(
+            Scenario.LOST_RECORDS,
             TRUE_VERDICTS,
             "connect.worker.supervision.ActivityTracker",
             "isSuspended ? written.clear() : sourceTimes",
             "sourceTimes"),
-    COMPARES_WITH_LOST_RECORDS(HEALING, "connect.mirror.Comparison", "topic.hasLostRecords(snapshot.topic())", "false"),
+    COMPARES_WITH_LOST_RECORDS(
+            Scenario.LOST_RECORDS,
+            HEALING,
+            "connect.mirror.Comparison",
+            "topic.hasLostRecords(snapshot.topic())",
+            "false"),
     CALLS_TORN_JOIN_CURRENT(TRUE_VERDICTS, "pipeline.verdict.Upstream", "cause = torn(cause, compared);", ""),
     IGNORES_MIRROR_WITHOUT_TABLES(
+            Scenario.LONG_DELAY,
             TRUE_VERDICTS,
             "pipeline.verdict.Verdicts",
             "part.type() == ConnectorType.SOURCE && mirrored(name).isEmpty()",
@@ -145,9 +191,17 @@ enum BrokenRule {
     /** The invariant that a run with this defect must break. */
     final Invariant invariant;
 
+    /** The scenario whose seeds find this defect; null if the search tries all seeds. */
+    final Scenario scenario;
+
     final SourceChange change;
 
     BrokenRule(Invariant invariant, String className, String original, String replacement) {
+        this(null, invariant, className, original, replacement);
+    }
+
+    BrokenRule(Scenario scenario, Invariant invariant, String className, String original, String replacement) {
+        this.scenario = scenario;
         this.invariant = invariant;
         change = new SourceChange(
                 List.of(".", "../connect-runtime", "../connectors/jdbc", "../streams-dsl", "../streams-sql"),

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.pipeline.simulation.result.Invariant;
 import dev.millrace.pipeline.simulation.result.Outcome;
 import dev.millrace.pipeline.simulation.result.Run;
 import dev.millrace.testing.Sample;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -44,14 +44,18 @@ class BrokenRulesTest {
     void a_broken_rule_is_found(BrokenRule rule, @TempDir Path folder) throws IOException {
         var broken = new PipelineSimulation(rule.change.compileIn(folder));
 
-        find(rule.name(), rule.invariant, seed -> broken.run(new Run(seed)));
+        find(rule, seed -> broken.run(new Run(seed)));
     }
 
     /** A defect changes the steps of a run, so another invariant may fail by chance. That does not count. */
-    private static void find(String defect, Invariant invariant, LongFunction<Outcome> runs) {
-        for (long seed = 0; seed < SEEDS_MAX; seed++) {
+    private static void find(BrokenRule defect, LongFunction<Outcome> runs) {
+        long[] seeds = LongStream.iterate(0, seed -> seed + 1)
+                .filter(seed -> defect.scenario == null || defect.scenario == Scenario.of(seed))
+                .limit(SEEDS_MAX)
+                .toArray();
+        for (long seed : seeds) {
             Outcome outcome = runs.apply(seed);
-            if (outcome.breaks(invariant)) {
+            if (outcome.breaks(defect.invariant)) {
                 assertThat(PipelineSimulation.INTACT.run(new Run(seed)).failure())
                         .as("seed %d without the defect", seed)
                         .isEmpty();

@@ -37,6 +37,7 @@ final class Faults {
     private static final long SLOW_COMMIT_MS_MAX = 600;
     private static final long VERY_SLOW_COMMIT_MS_MAX = 6_000;
     private static final long RECOVERY_MS = 1_000;
+    private static final long FIRST_LOAD_MS = 4_000;
     private static final long SHORT_MS = 8_000;
 
     /** Longer than a worker's session, a task's time to stop, and an idle transaction's limit. */
@@ -93,12 +94,7 @@ final class Faults {
             Scheduler.pause(time.random().nextLong(GAP_MS_MAX));
             strikeOnce(Kind.SLOW_SOURCE);
         }
-        if (world.machines().size() > 1 && time.oneIn(4)) {
-            // After the first load, the sink's worker freezes just before a write, until the other worker has gone on.
-            Scheduler.pause(GAP_MS_MAX);
-            arm(Kind.FREEZE_WORKER, Moment.BEFORE_TARGET_BEGIN, () -> LONG_MS);
-            Scheduler.pause(GAP_MS_MAX);
-        } else if (time.oneIn(3)) {
+        if (time.oneIn(3)) {
             Kind kind = time.anyOf(STORMS);
             Moment moment = time.anyOf(momentsOf(kind));
             for (int left = STORM_FAULTS; left > 0; left--) {
@@ -112,15 +108,55 @@ final class Faults {
                 strikeOnce(world.machines().size() > 1 && time.oneIn(3) ? Kind.FREEZE_WORKER : time.anyOf(KINDS));
             }
         }
+        awaitEnd();
+    }
+
+    /** Freezes the sink's worker just before a write, for so long that the other worker takes its place. */
+    void freezeSink() {
+        Scheduler.pause(GAP_MS_MAX);
+        arm(Kind.FREEZE_WORKER, Moment.BEFORE_TARGET_BEGIN, () -> LONG_MS);
+        Scheduler.pause(GAP_MS_MAX);
+        awaitEnd();
+    }
+
+    /** Kills a job's worker just after its commits. The source is quiet after each kill, so the successor finds only the records of the unfinished step. */
+    void killJobs() {
+        quietsSource = true;
+        for (int left = FAULTS_MAX; left > 0; left--) {
+            Scheduler.pause(SHORT_MS / 2);
+            arm(Kind.KILL, Moment.AFTER_JOB_COMMIT, () -> world.drawMs(SHORT_MS / 2));
+        }
+        awaitEnd();
+    }
+
+    private void awaitEnd() {
         Scheduler.pause(world.drawMs(GAP_MS_MAX));
         world.events().disarm();
         Scheduler.pause(Math.max(0, endMs - time.nowMs()));
         Scheduler.await(() -> restarting == 0, Scheduler.FOREVER);
     }
 
-    /** Slows the source or one part down for so long that its tables may become stale. */
+    /** Draws the mirror's first load out from milliseconds to seconds, and returns at some time within those. */
+    void prolongFirstLoad() {
+        long untilMs = time.nowMs() + FIRST_LOAD_MS;
+        world.events().tell("the first load is slow");
+        world.events().count("fault: a slow first load");
+        world.events().delayWith(moment -> {
+            boolean isOfLoad = moment == Moment.SOURCE_STATEMENT || moment == Moment.AFTER_APPEND;
+            if (isOfLoad && time.nowMs() < untilMs && isThreadOf(Layout.SOURCE)) {
+                Scheduler.pause(world.drawMs(SLOW_COMMIT_MS_MAX));
+            }
+        });
+        Scheduler.pause(time.random().nextLong(FIRST_LOAD_MS));
+    }
+
+    /** Stops or slows the source, or slows one part down, for so long that its tables may become stale. */
     void delayUntilStale() {
-        if (time.oneIn(2)) {
+        if (time.oneIn(3)) {
+            // A mirror that starts without its source can't even name its tables.
+            strike(Kind.STOP_SOURCE, world.machines().get(0), "", UNTIL_STALE_MS);
+            world.machines().forEach(machine -> strike(Kind.KILL, machine, "", 0));
+        } else if (time.oneIn(2)) {
             strike(Kind.SLOW_SOURCE, world.machines().get(0), "", UNTIL_STALE_MS);
         } else {
             slowDown(time.anyOf(world.layout().parts()), VERY_SLOW_COMMIT_MS_MAX);

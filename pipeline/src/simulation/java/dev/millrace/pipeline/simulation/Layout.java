@@ -39,11 +39,11 @@ public record Layout(
     private static final int SMALL_BATCH_ROWS = 3;
     private static final long LOG_LAG_MS = 700;
 
-    static Layout draw(Timeline time) {
-        List<String> jobs =
-                time.anyOf(List.of(List.of(), List.of(View.FIRST_JOB), List.of(View.FIRST_JOB, View.SECOND_JOB)));
+    static Layout draw(Timeline time, Scenario scenario) {
+        int jobCount = time.random().nextInt(scenario == Scenario.KILLED_JOB ? 1 : 0, 3);
+        List<String> jobs = List.of(View.FIRST_JOB, View.SECOND_JOB).subList(0, jobCount);
         return new Layout(
-                time.oneIn(3) ? 2 : 1,
+                scenario == Scenario.WAKING_SINK || time.oneIn(3) ? 2 : 1,
                 time.oneIn(3) ? 4 : 1,
                 jobs,
                 !jobs.isEmpty() && time.oneIn(3),

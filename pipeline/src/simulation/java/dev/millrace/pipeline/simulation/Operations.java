@@ -43,15 +43,24 @@ final class Operations {
     }
 
     void perform() throws SQLException, InterruptedException {
-        Map<String, Act> acts = new HashMap<>();
+        Map<String, Act> acts = changesOfSource();
         acts.put("pause and resume", this::pauseAndResume);
         acts.put("reload", () -> rewind(Action.RELOAD, Layout.SOURCE));
-        acts.put("change a key", () -> alter(workload::changeKey));
         if (!world.layout().jobs().isEmpty()) {
             acts.put(
                     "recompute",
                     () -> rewind(Action.RECOMPUTE, time.anyOf(world.layout().jobs())));
         }
+        performAnyOf(acts);
+    }
+
+    void changeSource() throws SQLException, InterruptedException {
+        performAnyOf(changesOfSource());
+    }
+
+    private Map<String, Act> changesOfSource() {
+        Map<String, Act> acts = new HashMap<>();
+        acts.put("change a key", () -> alter(workload::changeKey));
         if (world.shop().table(Workload.REFUNDS) == null) {
             acts.put("create a table", workload::createRefunds);
         }
@@ -61,6 +70,10 @@ final class Operations {
         if (!isWidened) {
             acts.put("widen a column", this::widen);
         }
+        return acts;
+    }
+
+    private void performAnyOf(Map<String, Act> acts) throws SQLException, InterruptedException {
         String name = time.anyOf(List.copyOf(acts.keySet()));
         world.events().tell(name);
         world.events().count("operation: " + name);

@@ -29,8 +29,6 @@ import java.util.stream.IntStream;
 public final class PipelineRun implements Function<Run, Outcome> {
 
     private static final int OPERATIONS_MAX = 2;
-    private static final int RUNS_PER_LONG_DELAY = 12;
-    private static final int RUNS_PER_HARM = 8;
     private static final long GAP_MS_MAX = 8_000;
     private static final long TRANSACTION_GAP_MS_MAX = 2_500;
     private static final long LOOK_MS = 250;
@@ -52,8 +50,8 @@ public final class PipelineRun implements Function<Run, Outcome> {
     }
 
     private static World play(Run run, Timeline time, Events events, Path folder) throws Exception {
-        Layout layout = Layout.draw(time);
-        events.tell(layout.toString());
+        Layout layout = Layout.draw(time, Scenario.of(run.seed()));
+        events.tell(Scenario.of(run.seed()) + " in " + layout);
         layout.writeTo(folder);
         var history = new SourceHistory(layout.views());
         var shop = new Shop(
@@ -103,26 +101,36 @@ public final class PipelineRun implements Function<Run, Outcome> {
         } while (busy.get() > 0 || !time.oneIn(3));
     }
 
-    /** Returns what happens beside the traffic. A harm or a long delay comes alone, since any further fault would hide whether the verdicts notice it. */
+    /** Returns what happens beside the traffic. */
     private static List<World.Work> drawTroubles(World world, Faults faults, Operations operations) {
-        if (world.time().oneIn(RUNS_PER_HARM)) {
-            return List.of(world.time()
-                    .anyOf(List.<World.Work>of(
-                            operations::beginAgain, operations::loseRecords, operations::editTarget)));
-        }
-        if (world.time().oneIn(RUNS_PER_LONG_DELAY)) {
-            World.Work delay = world.time().oneIn(3) ? operations::pauseUntilStale : faults::delayUntilStale;
-            return List.of(() -> {
-                Scheduler.pause(world.time().oneIn(2) ? 0 : world.drawMs(GAP_MS_MAX));
-                delay.run();
-            });
-        }
-        return List.of(faults::play, () -> {
-            for (int left = world.time().random().nextInt(OPERATIONS_MAX + 1); left > 0; left--) {
-                Scheduler.pause(world.drawMs(GAP_MS_MAX));
-                operations.perform();
-            }
-        });
+        return switch (Scenario.of(world.run().seed())) {
+            case FAULTS ->
+                List.of(faults::play, () -> {
+                    for (int left = world.time().random().nextInt(OPERATIONS_MAX + 1); left > 0; left--) {
+                        Scheduler.pause(world.drawMs(GAP_MS_MAX));
+                        operations.perform();
+                    }
+                });
+            case CHANGED_FIRST_LOAD ->
+                List.of(faults::play, () -> {
+                    faults.prolongFirstLoad();
+                    operations.changeSource();
+                });
+            case WAKING_SINK -> List.of(faults::freezeSink);
+            case KILLED_JOB -> List.of(faults::killJobs);
+            case LONG_DELAY ->
+                List.of(() -> {
+                    Scheduler.pause(world.time().oneIn(2) ? 0 : world.drawMs(GAP_MS_MAX));
+                    if (world.time().oneIn(3)) {
+                        operations.pauseUntilStale();
+                    } else {
+                        faults.delayUntilStale();
+                    }
+                });
+            case SECOND_DEPLOYMENT -> List.of(operations::beginAgain);
+            case LOST_RECORDS -> List.of(operations::loseRecords);
+            case EDITED_TARGET -> List.of(operations::editTarget);
+        };
     }
 
     private static void awaitHealth(World world, StateCheck states, VerdictCheck verdicts, Operations operations)

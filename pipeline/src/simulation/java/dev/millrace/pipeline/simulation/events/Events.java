@@ -60,9 +60,9 @@ public final class Events {
         armed.put(moment, fault);
     }
 
-    /** Sets the code that each thread runs at each moment. */
+    /** Adds code that each thread runs at each moment. */
     public void delayWith(Consumer<Moment> pause) {
-        delay = pause;
+        delay = delay.andThen(pause);
     }
 
     /** Drops the faults that still wait, and the delay. */

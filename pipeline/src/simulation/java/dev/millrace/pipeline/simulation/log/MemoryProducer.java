@@ -270,6 +270,9 @@ public class MemoryProducer implements Producer<byte[], byte[]> {
             } else if (checkEpoch()) {
                 log.transactions.end(id, true);
                 log.events.reach(Moment.AFTER_LOG_COMMIT);
+                if (Thread.currentThread().getName().contains("-StreamThread-")) {
+                    log.events.reach(Moment.AFTER_JOB_COMMIT);
+                }
             }
         }
     }
