@@ -220,6 +220,27 @@ abstract class ForeignKeySuite {
     }
 
     @Test
+    void a_parent_behind_a_cascading_delete_frees_the_row_before_that_delete() {
+        createChain();
+        feed.add("sale", "sale_id", 4, "follows", 9).delete("sale", 3).add("sale", "sale_id", 9, "follows", null);
+
+        feed.start(1, settings("upsert")).poll("sale", 1).poll("sale", 1).drain();
+
+        assertThat(sales()).containsExactly("1 null", "2 null", "4 null", "9 null");
+        assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    @Test
+    void rows_behind_an_orphan_and_a_cascading_delete_are_written_at_once() {
+        createChain();
+        feed.add("sale", "sale_id", 4, "buyer", 7).delete("sale", 3).add("sale", "sale_id", 5, "buyer", null);
+
+        feed.start(1, settings("upsert")).poll("sale", 1).poll("sale", 9);
+
+        assertThat(sales()).contains("5 null");
+    }
+
+    @Test
     void a_cascade_into_a_table_of_the_sink_has_one_warning() {
         createChain();
 
@@ -274,37 +295,33 @@ abstract class ForeignKeySuite {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4})
+    @ValueSource(ints = {0, 1, 38, 70, 83})
     void no_cascade_takes_a_row_of_a_valid_history_however_late_its_parents_are(int seed) {
         createChain();
         sink.database.execute("DELETE FROM sale");
         var random = new Random(seed);
         Map<Integer, Integer> follows = new TreeMap<>();
+        Map<Integer, Integer> buyers = new HashMap<>();
         for (int change = 0; change < 60; change++) {
             int id = random.nextInt(6);
             int earlier = random.nextInt(id + 1) - 1;
             if (random.nextInt(3) == 0 && !follows.containsValue(id)) {
                 follows.remove(id);
+                buyers.remove(id);
                 feed.delete("sale", id);
             } else {
                 follows.put(id, follows.containsKey(earlier) ? earlier : null);
-                feed.add(
-                        "sale",
-                        "sale_id",
-                        id,
-                        "buyer",
-                        random.nextInt(1 + change / 6),
-                        "follows",
-                        follows.get(id),
-                        "code",
-                        change);
+                buyers.put(id, random.nextInt(1 + change / 6));
+                feed.add("sale", "sale_id", id, "buyer", buyers.get(id), "follows", follows.get(id), "code", change);
             }
         }
-        IntStream.range(0, 10).forEach(id -> feed.add("customer", "customer_id", id));
+        // The customers that have no sale in the end are gone before the sink reads them.
+        buyers.values().stream().sorted().distinct().forEach(id -> feed.add("customer", "customer_id", id));
         feed.start(1, settings("upsert"));
 
-        IntStream.range(0, 10)
-                .forEach(_ -> feed.poll("sale", random.nextInt(20)).idle(1_000).poll("customer", 1));
+        for (int round = 0; round < 10; round++) {
+            feed.poll("sale", random.nextInt(20)).idle(1_000).poll("customer", random.nextInt(2));
+        }
         feed.drain();
 
         assertThat(feed.worker.reasons).isEmpty();

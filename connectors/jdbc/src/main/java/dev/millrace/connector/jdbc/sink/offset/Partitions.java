@@ -282,11 +282,11 @@ public final class Partitions {
         }
     }
 
-    public List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> halted) {
+    public List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> full) {
         if (restarts != null) {
             restarts.compare(records);
         }
-        return progress.fresh(records, halted);
+        return progress.fresh(records, full);
     }
 
     /**
@@ -318,7 +318,7 @@ public final class Partitions {
     }
 
     public Map<TopicPartition, Long> takeSeeks() {
-        return progress.takeSeeks(waiting.halted());
+        return progress.takeSeeks(waiting.full());
     }
 
     /** Prepares to move the stored offsets past the finished records ({@code done}), and past those that must wait for a foreign key ({@code later}). */

@@ -37,7 +37,7 @@ public final class Progress {
          */
         REWINDING,
         /**
-         * Records are dropped, to be read again later, because the partition is halted until its rows stop waiting for a foreign key. The consumer is not
+         * Records are dropped, to be read again later, because the partition has no memory for more rows that wait for a foreign key. The consumer is not
          * paused, since the arriving records show whether the topic's source is still writing.
          */
         SKIMMING,
@@ -68,7 +68,7 @@ public final class Progress {
         /** The offset to rewind to if the database has no usable stored offset: 0, or the first accepted offset if reading began at the worker's offset. */
         long start = NONE;
 
-        /** The offset from which a rewound or halted partition must be delivered again; else {@link #NONE}. */
+        /** The offset from which a rewound or {@linkplain Reading#SKIMMING skimmed} partition must be delivered again; else {@link #NONE}. */
         long resumeAt = NONE;
 
         /** The offset after the last record that was accepted rather than dropped. */
@@ -77,7 +77,7 @@ public final class Progress {
         /** The offset after the highest record that {@link Progress#fresh} has got, whether accepted or dropped. */
         long seen;
 
-        /** Whether the worker is to seek forward to {@link #seen}, since the earlier records of this halted partition would only be dropped again. */
+        /** Whether the worker is to seek forward to {@link #seen}, since the earlier records of this skimmed partition would only be dropped again. */
         boolean skipsToSeen;
 
         boolean begun;
@@ -214,9 +214,9 @@ public final class Progress {
     /**
      * Returns the records that are not written yet. Drops those of partitions that will be read again.
      *
-     * @param halted the partitions whose records are left in their topic for now
+     * @param full the partitions that have no memory for more waiting rows
      */
-    List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> halted) {
+    List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
         TopicPartition partition = null;
         PartitionState state = null;
@@ -226,7 +226,7 @@ public final class Progress {
                 state = state(partition);
             }
             long offset = record.originalKafkaOffset();
-            if (state.reading == Reading.NORMAL && halted.contains(partition)) {
+            if (state.reading == Reading.NORMAL && full.contains(partition)) {
                 state.reading = Reading.SKIMMING;
                 state.resumeAt = offset;
                 state.accepted = Math.min(state.accepted, offset);
@@ -333,13 +333,13 @@ public final class Progress {
     /**
      * Returns the seeks that the worker must make. Call it only when the worker has no failed batch to deliver again.
      *
-     * @param halted the partitions whose records are still left in their topic
+     * @param full the partitions that still have no memory for more waiting rows
      */
-    Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> halted) {
+    Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> full) {
         Map<TopicPartition, Long> seeks = new HashMap<>();
         states.forEach((partition, state) -> {
             if (state.reading == Reading.REWINDING
-                    || (state.reading == Reading.SKIMMING && !halted.contains(partition))) {
+                    || (state.reading == Reading.SKIMMING && !full.contains(partition))) {
                 state.reading = Reading.NORMAL;
                 seeks.put(partition, state.resumeAt);
             } else if (state.reading == Reading.SKIMMING && state.skipsToSeen) {
@@ -350,7 +350,7 @@ public final class Progress {
         return seeks;
     }
 
-    /** Returns the offset from which a rewound or halted partition must be delivered again; {@code Long.MAX_VALUE} if there is none. */
+    /** Returns the offset from which a rewound or {@linkplain Reading#SKIMMING skimmed} partition must be delivered again; {@code Long.MAX_VALUE} if there is none. */
     long firstDropped(TopicPartition partition) {
         PartitionState state = states.get(partition);
         return state == null || state.resumeAt == NONE ? Long.MAX_VALUE : state.resumeAt;

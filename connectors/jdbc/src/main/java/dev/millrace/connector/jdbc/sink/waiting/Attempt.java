@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -36,15 +37,26 @@ final class Attempt {
     void run() {
         List<WaitingRow> rows = room.rows();
         Set<Link> links = new LinkedHashSet<>();
-        rows.forEach(row -> links.addAll(foreignKeys.links(row.row())));
+        rows.forEach(row -> links.addAll(linksOf(row)));
         Set<Link> unmet = foreignKeys.unmet(links);
-        writeHalving(WriteOrder.of(
-                rows,
-                row -> foreignKeys.links(row.row()).stream()
-                        .filter(unmet::contains)
-                        .toList()));
+        writeHalving(WriteOrder.of(rows, row -> {
+            // An earlier update may still give the deleted row a child, which no query shows yet.
+            boolean isEarly = firstUpdateInCascadeOf(row).orElse(Long.MAX_VALUE) < row.offset();
+            return linksOf(row).stream()
+                    .filter(link -> isEarly || unmet.contains(link))
+                    .toList();
+        }));
         dropSuperseded();
         deleteTogether();
+    }
+
+    /** Returns the conditions for writing a row. While a delete may cascade to a row that waits for an update, it waits for its children like any other. */
+    private List<Link> linksOf(WaitingRow row) {
+        return foreignKeys.links(row.row(), firstUpdateInCascadeOf(row).isPresent());
+    }
+
+    private OptionalLong firstUpdateInCascadeOf(WaitingRow row) {
+        return row.partition.firstUpdateInCascadeOf(row.row(), foreignKeys);
     }
 
     private void writeHalving(List<Write> planned) {
@@ -138,6 +150,7 @@ final class Attempt {
     private void deleteTogether() {
         List<WaitingRow> deletes = room.rows().stream()
                 .filter(row -> row.deletes() && row.state == WaitingRow.State.BLOCKED)
+                .filter(row -> firstUpdateInCascadeOf(row).isEmpty())
                 .collect(Collectors.toCollection(ArrayList::new));
         Set<TableName> tables = deletes.stream().map(WaitingRow::table).collect(Collectors.toSet());
         deletes.removeIf(row -> !tables.contains(row.awaitedTable()));

@@ -125,13 +125,14 @@ public final class ForeignKeys {
         return found;
     }
 
-    List<Link> links(SinkRow row) {
+    /** @param withCascades whether a delete also needs the children gone that its cascade would take */
+    List<Link> links(SinkRow row, boolean withCascades) {
         boolean deletes = row.action() == SinkRow.Action.DELETE;
         TableName table = row.target().table();
         List<Link> links = new ArrayList<>();
         for (ForeignKey key : of(table)) {
             if (deletes
-                    ? key.restrictsDeletes() && key.parent().equals(table)
+                    ? (withCascades || key.restrictsDeletes()) && key.parent().equals(table)
                     : key.child().equals(table)) {
                 Key values = row.valuesOf(deletes ? key.parentColumns() : key.childColumns());
                 if (values != null) {

@@ -64,6 +64,14 @@ public final class WaitingRow {
         return row.target().table();
     }
 
+    long offset() {
+        return record.originalKafkaOffset();
+    }
+
+    boolean inserts() {
+        return row.action() == SinkRow.Action.INSERT;
+    }
+
     boolean deletes() {
         return row.action() == SinkRow.Action.DELETE;
     }

@@ -7,19 +7,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Holds a task's rows that wait because a foreign key blocks them. As a rule, later records of their partition are still written. A later change of the same
- * table row waits too. The whole partition stands still if it is {@linkplain #hold held}, or if its waiting rows fill their share of the memory. Task's thread
- * only.
+ * Holds a task's rows that wait because a foreign key blocks them. A waiting row does not hold up its partition: later records are still written, unless they
+ * {@linkplain #mustWaitBehind could interfere with it}, or the partition's waiting rows fill their share of the memory. Task's thread only.
  */
 public final class WaitingRows implements AutoCloseable {
 
@@ -82,28 +81,27 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns whether an earlier change of the same row waits. */
-    public boolean hasChangeOf(TopicPartition partition, SinkRow row) {
+    /** Returns whether a row must not overtake its partition's waiting rows: it changes the same table row as one of them, or is a delete that may cascade to one. */
+    public boolean mustWaitBehind(TopicPartition partition, SinkRow row) {
+        return test(
+                partition,
+                waiting -> waiting.hasChangeOf(WaitingRow.Identity.of(row))
+                        || waiting.firstUpdateInCascadeOf(row, foreignKeys).isPresent());
+    }
+
+    /** Returns whether a waiting row of a partition may free a unique value in a table. */
+    public boolean mayFreeValueIn(TopicPartition partition, TableName table) {
+        return test(partition, waiting -> waiting.mayFreeValueIn(table, Long.MAX_VALUE));
+    }
+
+    private boolean test(TopicPartition partition, Predicate<WaitingPartition> condition) {
         WaitingPartition waiting = own.get(partition);
         if (waiting == null) {
             return false;
         }
         synchronized (room) {
-            return waiting.hasChangeOf(WaitingRow.Identity.of(row));
+            return condition.test(waiting);
         }
-    }
-
-    /** Returns the tables for which a partition has waiting inserts or updates. */
-    public Set<TableName> writtenTables(TopicPartition partition) {
-        WaitingPartition waiting = own.get(partition);
-        synchronized (room) {
-            return new HashSet<>(waiting == null ? Set.of() : waiting.writes.keySet());
-        }
-    }
-
-    /** Leaves the further records of a partition in its topic, until it has no waiting rows. */
-    public void hold(TopicPartition partition) {
-        Objects.requireNonNull(own.get(partition)).isHeld = true;
     }
 
     public void add(TopicPartition partition, SinkRecord record, SinkRow row) {
@@ -156,25 +154,22 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns the partitions whose records are left in their topic for now: those that are held, and those without memory for more waiting rows. A full
-     * partition stays full until its rows fit with half the memory limit.
-     */
+    /** Returns the partitions that have no memory for more waiting rows. A full partition stays full until its rows fit with half the memory limit. */
     @SuppressWarnings("MixedMutabilityReturnType")
-    public Set<TopicPartition> halted() {
+    public Set<TopicPartition> full() {
         if (own.isEmpty()) {
             return Set.of();
         }
-        Set<TopicPartition> halted = new HashSet<>();
+        Set<TopicPartition> full = new HashSet<>();
         synchronized (room) {
             own.forEach((partition, waiting) -> {
                 waiting.full = room.exceeds(waiting, waiting.full ? bytesMax / 2 : bytesMax);
-                if (waiting.full || waiting.isHeld) {
-                    halted.add(partition);
+                if (waiting.full) {
+                    full.add(partition);
                 }
             });
         }
-        return halted;
+        return full;
     }
 
     /** If an attempt is due, writes the unblocked rows of all tasks in the room, and sets aside this task's rows that are refused or overdue. */

@@ -10,7 +10,9 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.write.RowPreparer.TablesChangedException;
 import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +32,6 @@ import org.slf4j.LoggerFactory;
  *   <li>Unless rows are waiting, a batch with a source's transactions goes to {@link StepAttempts} first, which finds bad rows without a partial commit.
  *   <li>If the database refuses a row, the step is halved again and again until that row is alone. The row's record is then a bad record.
  *   <li>If a foreign key refuses a row, the rows of that step join the {@link WaitingRows}, and are tried again later.
- *   <li>A delete that may cascade to a waiting row of its partition is left in its topic, with all records after it, until that row is written or set aside.
  *   <li>If a record needs its table altered, the step ends before that record.
  * </ul>
  *
@@ -38,10 +39,10 @@ import org.slf4j.LoggerFactory;
  */
 final class BatchSteps {
 
-    /** Ends an attempt before a record that must not overtake the waiting rows, or for which their memory may not suffice. */
-    private static final class HaltedException extends RuntimeException {
-        private HaltedException() {
-            super("a partition stands still", null, false, false);
+    /** Ends an attempt when only the first rows of a step have joined the waiting rows, because the memory for waiting rows may not hold the others. */
+    private static final class CrowdedException extends RuntimeException {
+        private CrowdedException() {
+            super("many rows wait", null, false, false);
         }
     }
 
@@ -74,15 +75,15 @@ final class BatchSteps {
     void write(List<SinkRecord> batch) {
         int moved = 0;
         for (List<SinkRecord> left = List.copyOf(batch); !left.isEmpty(); ) {
-            List<SinkRecord> fresh = parts.partitions().fresh(left, waiting.halted());
+            List<SinkRecord> fresh = parts.partitions().fresh(left, waiting.full());
             done.clear();
             try {
                 attempt(fresh);
             } catch (TablesChangedException e) {
                 LOG.info("a table has changed and is read again");
                 parts.rows().forget();
-            } catch (HaltedException e) {
-                LOG.debug("records left in their topics behind waiting rows");
+            } catch (CrowdedException e) {
+                LOG.debug("rows left in their topics for lack of memory");
             } catch (SinkOffsets.MovedException e) {
                 if (++moved == MOVED_MAX) {
                     throw new ConnectException(
@@ -147,36 +148,31 @@ final class BatchSteps {
     }
 
     private void writeHalving(List<Item> items) {
-        if (!waiting.isEmpty() && parts.cascades().mayOvertakeWrite(items)) {
-            if (items.size() == 1) {
-                waiting.hold(Progress.partition(items.getFirst().record()));
-                throw new HaltedException();
-            }
-            writeHalves(items);
-            return;
-        }
         Refusal refusal = items.isEmpty() ? null : commit(items, false);
         if (refusal == null) {
             return;
         }
-        Item first = items.getFirst();
-        if (refusal.byForeignKey() && !parts.cascades().mayOvertakeWrite(items)) {
+        if (refusal.byForeignKey()) {
             letWait(items);
-        } else if (items.size() > 1) {
-            parts.rows().checkTables();
-            writeHalves(items);
-        } else if (refusal.byUniqueKey()
-                && !waiting.offsets(Progress.partition(first.record())).isEmpty()) {
-            letWait(items); // An earlier row that waits may give the unique value up.
+        } else if (items.size() == 1) {
+            handleRefused(items.getFirst(), refusal);
         } else {
-            parts.refuse(first.record(), Objects.requireNonNull(first.row()), refusal);
-            commit(List.of(new Item(first.record(), null)), false);
+            parts.rows().checkTables();
+            writeHalving(items.subList(0, items.size() / 2));
+            writeHalving(items.subList(items.size() / 2, items.size()));
         }
     }
 
-    private void writeHalves(List<Item> items) {
-        writeHalving(items.subList(0, items.size() / 2));
-        writeHalving(items.subList(items.size() / 2, items.size()));
+    private void handleRefused(Item item, Refusal refusal) {
+        SinkRow row = Objects.requireNonNull(item.row());
+        if (refusal.byUniqueKey()
+                && waiting.mayFreeValueIn(
+                        Progress.partition(item.record()), row.target().table())) {
+            letWait(List.of(item));
+        } else {
+            parts.refuse(item.record(), row, refusal);
+            commit(List.of(new Item(item.record(), null)), false);
+        }
     }
 
     private void letWait(List<Item> items) {
@@ -188,7 +184,7 @@ final class BatchSteps {
         }
         commit(items.subList(0, count), true);
         if (count < items.size()) {
-            throw new HaltedException();
+            throw new CrowdedException();
         }
     }
 
@@ -199,7 +195,9 @@ final class BatchSteps {
     private @Nullable Refusal commit(List<Item> items, boolean allWait) {
         List<Item> now = new ArrayList<>(items.size());
         List<Item> later = new ArrayList<>();
-        waiting.whileUnchanged(() -> items.forEach(item -> (mustWait(item, allWait) ? later : now).add(item)));
+        Set<List<@Nullable Object>> laterKeys = new HashSet<>();
+        waiting.whileUnchanged(
+                () -> items.forEach(item -> (mustWait(item, allWait, laterKeys) ? later : now).add(item)));
         Partitions.Move move = parts.partitions().move(Item.records(now), Item.records(later));
         Refusal refusal = parts.checkingTables(() -> writer.commit(move, WriteBuffer.of(items), Item.rows(now), false));
         if (refusal == null) {
@@ -210,10 +208,17 @@ final class BatchSteps {
         return refusal;
     }
 
-    /** Returns whether a row must wait. It must not overtake an earlier change of the same row that is waiting. */
-    private boolean mustWait(Item item, boolean allWait) {
+    /** @param laterKeys the tables and keys of this step's earlier rows that must wait. This method adds the item's */
+    private boolean mustWait(Item item, boolean allWait, Set<List<@Nullable Object>> laterKeys) {
         SinkRow row = item.row();
-        return row != null
-                && (allWait || (!waiting.isEmpty() && waiting.hasChangeOf(Progress.partition(item.record()), row)));
+        if (row == null || allWait || waiting.isEmpty()) {
+            return row != null && allWait;
+        }
+        List<@Nullable Object> key =
+                Arrays.<@Nullable Object>asList(row.target().table(), row.key());
+        if (waiting.mustWaitBehind(Progress.partition(item.record()), row)) {
+            laterKeys.add(key);
+        }
+        return laterKeys.contains(key);
     }
 }

@@ -2,22 +2,17 @@ package dev.millrace.connector.jdbc.sink.write;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
-import dev.millrace.connector.jdbc.sink.offset.Progress;
 import dev.millrace.connector.jdbc.sink.row.Item;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
-import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.TopicPartition;
 
 /** Finds deletes that would cascade to child rows that the source may still have. It blocks such a delete, or warns. Task's thread only. */
 final class CascadeGuard {
@@ -25,24 +20,16 @@ final class CascadeGuard {
     private final Database database;
     private final ForeignKeys keys;
     private final NetChanges net;
-    private final WaitingRows waiting;
     private final BadRecords badRecords;
     private final Predicate<TableName> mayWrite;
     private final boolean replacesByKey;
     private final Set<TableName> withPlainDeletes = new HashSet<>();
     private boolean hasWarned;
 
-    CascadeGuard(
-            Database database,
-            ForeignKeys keys,
-            NetChanges net,
-            WaitingRows waiting,
-            BadRecords badRecords,
-            JdbcSinkConfig config) {
+    CascadeGuard(Database database, ForeignKeys keys, NetChanges net, BadRecords badRecords, JdbcSinkConfig config) {
         this.database = database;
         this.keys = keys;
         this.net = net;
-        this.waiting = waiting;
         this.badRecords = badRecords;
         this.mayWrite = config.patience().mayWrite();
         this.replacesByKey = config.rowRules().replacesByKey();
@@ -77,28 +64,6 @@ final class CascadeGuard {
     boolean needsCheck(List<Item> items) {
         return Item.rows(items).stream()
                 .anyMatch(row -> net.isMirrored(row.target().table()) && mayCascade(row));
-    }
-
-    /**
-     * Returns whether a delete among the items may cascade to a table that has an earlier write in the same partition, either waiting or among the items. That
-     * write may give its row another parent, so the delete must not overtake it.
-     */
-    boolean mayOvertakeWrite(List<Item> items) {
-        Map<TopicPartition, Set<TableName>> written = new HashMap<>();
-        for (Item item : items) {
-            SinkRow row = item.row();
-            if (row != null) {
-                Set<TableName> tables =
-                        written.computeIfAbsent(Progress.partition(item.record()), waiting::writtenTables);
-                TableName table = row.target().table();
-                if (row.action() != SinkRow.Action.DELETE) {
-                    tables.add(table);
-                } else if (tables.stream().anyMatch(other -> keys.cascades(table, other))) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /**

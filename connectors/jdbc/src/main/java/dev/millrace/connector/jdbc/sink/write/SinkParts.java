@@ -60,7 +60,7 @@ public record SinkParts(
                 : null;
         var replacement = new Replacement(database, partitions.rowsToReplace(), tables, maker, config.batchSize());
         var net = new NetChanges(foreignKeys);
-        var cascades = new CascadeGuard(database, foreignKeys, net, waiting, badRecords, config);
+        var cascades = new CascadeGuard(database, foreignKeys, net, badRecords, config);
         return new SinkParts(
                 database,
                 config,
