@@ -44,6 +44,12 @@ public final class PipelineWait implements AutoCloseable {
     /** A file sink that has read all records for so many pauses, and has not committed them, keeps them in open files. The wait then has it finish those. */
     private static final int IDLE_PAUSES_MAX = 25;
 
+    /**
+     * After so many such pauses, about a minute, the wait ends with a warning. The sink may be unable to finish its files, as when a halted part owes it the
+     * rest of a table that it has to replace as a whole.
+     */
+    private static final int UNFINISHED_PAUSES_MAX = 600;
+
     /** A part may retry without end, and the wait for it keeps other operations out. A database's restart is shorter. */
     private static final long RETRYING_MS_MAX = 30_000;
 
@@ -93,8 +99,7 @@ public final class PipelineWait implements AutoCloseable {
         while (runs(name) && !hasArrived(part, reader, arrival)) {
             StatusDetails details = parts.pauseForCommit(part);
             idle = writesFiles && details.current() && Objects.equals(details.lag(), 0L) ? idle + 1 : 0;
-            if (idle == 2 * IDLE_PAUSES_MAX && !warnings.isEmpty()) {
-                // Behind a halted part, the sink may never get the rest of a table that it has to replace as a whole.
+            if (idle == UNFINISHED_PAUSES_MAX) {
                 warnings.add(name + " has not finished its files");
                 return;
             } else if (idle > 0 && idle % IDLE_PAUSES_MAX == 0) {
