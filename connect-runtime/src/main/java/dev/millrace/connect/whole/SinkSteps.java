@@ -50,7 +50,10 @@ public final class SinkSteps {
         IN_PARTS
     }
 
-    /** The longest single wait for a position that buffered records need. The wait is short because it delays the records of other topics. */
+    /**
+     * The longest single wait, or poll, while records can't be committed until a new position is announced. It is short because waiting delays the records of
+     * other topics.
+     */
     private static final long WAIT_MS_MAX = 10;
 
     /**

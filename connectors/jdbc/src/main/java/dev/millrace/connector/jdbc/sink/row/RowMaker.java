@@ -205,7 +205,10 @@ public final class RowMaker {
         }
     }
 
-    /** Creates or rebuilds a table from a record's {@link TableDescription}, if it has one. A description without a row also adds missing columns. */
+    /**
+     * If a record has a {@link TableDescription}, creates the missing table, or rebuilds an empty one that does not fit. If the record has only the description
+     * and no row, this also adds missing columns.
+     */
     public void define(SinkRecord record) throws RowException {
         try {
             TableDescription definition = TableDescription.of(record);

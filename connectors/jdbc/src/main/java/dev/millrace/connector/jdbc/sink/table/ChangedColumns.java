@@ -42,8 +42,9 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the work that changes a column's type after the source's column has got another kind of type; null if no change is needed, or if the sink has not
-     * made the column. Rows that were converted for the old type must be converted again after this work.
+     * Returns the work to do after the source's column has changed to another kind of type; null if there is none, or if the sink has not made the column. The
+     * work widens the column if it can. Otherwise it renames the column to {@code NAME_old}, so that the sink adds it again with the new type. Rows that were
+     * converted for the old type must be converted again afterwards.
      *
      * @param own the source's definition of the column, if the sink uses the source's SQL types unchanged; else null
      */

@@ -194,8 +194,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Returns an unused table name under which a copy of a table's rows can be kept. Returns nothing unless this connector has made the table for the topic and
-     * no other sink has written to the table.
+     * Returns an unused table name under which a copy of a table's rows can be kept. Returns nothing if the table is not {@linkplain #isMadeFor made for the
+     * topic}, or if it is {@linkplain ColumnGrowth#isShared shared}.
      */
     public Optional<TableName> archiveOf(TableName table, String topic) {
         return isMadeFor(table, topic) && !growth.isShared(table)

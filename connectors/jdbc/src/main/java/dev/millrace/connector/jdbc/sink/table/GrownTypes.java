@@ -175,8 +175,8 @@ final class GrownTypes {
     }
 
     /**
-     * Returns an enum's labels in lower case, so that they are compared without regard to case. This is safe even in a database where case matters, since that
-     * database refuses a change of type that would lose a label.
+     * Returns an enum's labels in lower case, so that {@link #holds} ignores their case. Where case matters, that method may thus accept a type that lacks a
+     * label. No value is lost, since the database then refuses to change a column that has that label.
      */
     private static List<String> labels(ColumnType type) {
         return List.of(type.name()

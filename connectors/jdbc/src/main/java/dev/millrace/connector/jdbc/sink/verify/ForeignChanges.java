@@ -18,7 +18,10 @@ public final class ForeignChanges {
     private final DescribedTables described;
     private final Predicate<String> hasAllRows;
 
-    /** @param hasAllRows whether a topic's table must keep all rows of its source. Other tables cause a warning only if they are dropped or emptied */
+    /**
+     * @param hasAllRows whether a topic's table must keep all rows of its source. Such a table causes all warnings of {@link #check}. Any other table causes
+     * one only if it is dropped, or if it has a key and is emptied
+     */
     public ForeignChanges(SinkParts parts, DescribedTables described, Predicate<String> hasAllRows) {
         this.parts = parts;
         this.described = described;

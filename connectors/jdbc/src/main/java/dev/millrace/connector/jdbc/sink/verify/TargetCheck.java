@@ -45,7 +45,10 @@ public final class TargetCheck {
         }
     }
 
-    /** Returns each {@linkplain Mismatches mismatch} of the described tables. */
+    /**
+     * Returns the {@linkplain Mismatches mismatches} between the described source tables and their target tables. Checks nothing, and returns none, if the
+     * settings turn the validation of the connection off.
+     */
     public static List<Problem> mismatches(Map<String, String> settings, List<Table> described) {
         JdbcSinkConfig config = new JdbcSinkConfig(settings);
         List<Problem> found = new ArrayList<>();

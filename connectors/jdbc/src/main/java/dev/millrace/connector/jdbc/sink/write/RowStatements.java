@@ -251,8 +251,8 @@ final class RowStatements {
     @SuppressWarnings("ReferenceEquality") // Rows with the same columns usually share one Target.
     private boolean isSameStatement(SinkRow first, SinkRow row) {
         if (!first.deletesByValues()) {
-            // Targets are compared with equals too, since each interim row has its own instance.
             boolean areWhole = first.unavailable() == null && row.unavailable() == null;
+            // == is not enough, since each interim row has its own Target instance.
             return row.action() == first.action()
                     && (row.target() == first.target()
                             || (areWhole && row.target().equals(first.target())));

@@ -139,8 +139,8 @@ public final class StepAttempts {
     }
 
     /**
-     * Lets a step that may be a first load create its tables within its transaction, if the database has transactional DDL. Readers then never see the new
-     * tables empty.
+     * Lets a step that may be a first load create its tables within its transaction, if the database has transactional DDL, so that readers don't see them
+     * empty. This works for at most {@link NewTables#COUNT_MAX} tables, and not while rows are being replaced.
      */
     private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
         long newPartitions = batch.stream()

@@ -39,7 +39,10 @@ public final class TimeValues {
     /** Longer text is refused, which keeps the regular expressions fast. */
     static final int LENGTH_MAX = 200;
 
-    /** Values that only databases have: a month or day of 0, and the hours from 24. */
+    /**
+     * Matches dates and times that some databases accept and {@code java.time} does not: a month or day of 0, a time with an hour from 24 to 99, or a date
+     * followed by 24:00.
+     */
     private static final Pattern BEYOND_THE_CALENDAR = Pattern.compile(
             "\\d{4}-(00-\\d\\d|\\d\\d-00)|(2[4-9]|[3-9]\\d):[0-5]\\d(?!:6)|\\d{4}-\\d\\d-\\d\\d[T ]24:00");
 
