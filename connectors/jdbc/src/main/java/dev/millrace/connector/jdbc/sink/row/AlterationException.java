@@ -6,7 +6,7 @@ package dev.millrace.connector.jdbc.sink.row;
  */
 public final class AlterationException extends RuntimeException {
 
-    /** The effect on the table's rows. */
+    /** How the change affects the table and the rows that it already has. */
     public enum Kind {
         RENAMES_TABLE,
         /** A column gets a wider type, or the key's column gets a new name. The stored values stay. */

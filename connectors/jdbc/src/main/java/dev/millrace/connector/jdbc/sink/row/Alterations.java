@@ -56,8 +56,10 @@ public final class Alterations {
     }
 
     /**
-     * Adds the columns that a source has described without sending a row, if a sink has made the table or one of its columns. This method skips a column that
-     * can't be added, so the error comes only with the first row that has the column.
+     * Adds the shape's missing columns to an existing table, if a sink has made that table or one of its columns. It is called for a record that describes a
+     * source table and carries no row.
+     *
+     * <p>A column that can't be added is skipped without an error. The error is reported later, for the first row that needs the column.
      */
     void addMissingColumns(Shape shape) throws RowException, ValueException {
         Catalog.Table table = tables.find(shape.table());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockMaker {
 
-    /** Checks whether the last conversion has changed its value, as by rounding. If so, the check may warn, or refuse the value by throwing. */
+    /** Checks whether the last conversion has changed the value {@code given}, as by rounding. If so, the check may warn, or refuse the value by throwing. */
     interface LossCheck {
         void check(RowMaker.Mapping mapping, int index, Object given, @Nullable Object fitted) throws ValueException;
     }

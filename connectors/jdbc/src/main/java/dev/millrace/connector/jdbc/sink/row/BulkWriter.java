@@ -26,7 +26,7 @@ public interface BulkWriter {
         return false;
     }
 
-    /** A writer that also finds rows by all their values. */
+    /** A bulk writer that can write to tables without a key. In such a table, a delete finds its row by comparing all columns. */
     interface Keyless extends BulkWriter {
         /**
          * Writes a mix of inserts and of deletes that find their row by all its values. The effect must be the same as if the rows were written one by one, in

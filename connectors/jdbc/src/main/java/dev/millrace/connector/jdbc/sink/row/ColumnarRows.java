@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.RandomAccess;
 import java.util.function.UnaryOperator;
 
-/** The rows of some blocks with one action and target. Each call of {@link #get} creates a row. Immutable. */
+/**
+ * Presents several {@link RowBlock}s as one list of rows. The blocks have the same action and target. {@link #get} creates a new row object on every call.
+ * Immutable.
+ */
 public final class ColumnarRows extends AbstractList<SinkRow> implements RandomAccess {
 
     private final List<RowBlock> blocks;
@@ -16,7 +19,7 @@ public final class ColumnarRows extends AbstractList<SinkRow> implements RandomA
     /** The index of each block's first row, and then the size. */
     private final int[] starts;
 
-    /** @param reduction is applied by {@link #toObjects}. It may drop a row if a later row has the same key and so replaces it */
+    /** @param reduction the function that {@link #toObjects} applies to its rows. The function may drop a row that a later row with the same key replaces */
     public ColumnarRows(List<RowBlock> blocks, UnaryOperator<List<SinkRow>> reduction) {
         this.blocks = blocks;
         this.reduction = reduction;

@@ -38,7 +38,10 @@ public final class ExpectedRows {
 
     private static final ValueText OWN_TEXT = ValueText.plain(ZoneOffset.UTC);
 
-    /** Tracks, for one table, the columns that the records so far have fields for, and the key columns of the last record with a value. */
+    /**
+     * Tracks what the records converted so far would write to one table. {@code columns} collects the columns that they fill. {@code key} starts as the table's
+     * primary key, and is then taken from the latest record that is not a tombstone.
+     */
     private static final class Written {
         final Catalog.@Nullable Table table;
         final Set<String> columns = new LinkedHashSet<>();
@@ -106,8 +109,8 @@ public final class ExpectedRows {
     }
 
     /**
-     * Returns a table with the columns that its records have had fields for so far, or with all columns if there was no such record. Returns null if the table
-     * does not exist.
+     * Returns the named table as a {@link Target}; null if the table does not exist. The target has the key's columns and the columns that the records
+     * converted so far would fill. If no record has been converted for the table, the target has all columns.
      */
     public @Nullable Target target(String name) {
         Written known = written.get(name);
@@ -155,7 +158,7 @@ public final class ExpectedRows {
         return ids.deletesNothing(record);
     }
 
-    /** Returns the expected row of a record, which must have passed {@link KeylessRows#withoutKey}. */
+    /** Returns the expected row of a record. The caller must first apply {@link KeylessRows#withoutKey} to the record, and pass the result. */
     public TargetRow of(SinkRecord delivered) throws RowException {
         SinkRecord record = ids.replace(delivered);
         Mapping mapping = mappings.of(record);

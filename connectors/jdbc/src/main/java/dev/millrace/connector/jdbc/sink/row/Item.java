@@ -6,8 +6,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record and the row that it was converted to. The row is null if there is nothing to write, as when the record has failed, only describes a table, or is a
- * tombstone that can match no row. Such a record only advances the offset.
+ * A record and the row that it was converted to. The row is null if there is nothing to write, and the record then just advances the offset. Examples are a
+ * record that has failed, a record that describes a table and carries no row, and a tombstone that can match no row.
  */
 public record Item(SinkRecord record, @Nullable SinkRow row) {
 

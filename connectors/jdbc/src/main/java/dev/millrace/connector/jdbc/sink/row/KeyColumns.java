@@ -13,7 +13,8 @@ import java.util.Objects;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Chooses the columns for those parts of a record's key that have no name, as in the result of a job.
+ * Chooses the columns for the unnamed parts of a record's key. A {@link KeyPart} is unnamed if the user has given it no name. Examples are a plain key such as
+ * the number 7, and the start of a window in the result of a job.
  *
  * <p>In a new table, a part may share the column of a field that has the same value, or else gets its own column. For example, a record with the key 7 and the
  * value {@code {id: 7}} stores its key in the column {@code id}. In an existing table, the parts go to the primary key's columns, by name or else by position.
@@ -41,8 +42,9 @@ final class KeyColumns {
     }
 
     /**
-     * Returns whether the sink has to guess the column for this record's key, and may change that guess later. A key such as the plain number 7 has no
-     * name, so the sink stores it in the column of a field with the same value. If a later record has different values in the two, the key gets its own column.
+     * Returns whether the sink has to guess the column for this record's key, and may change that guess later. For example, for the key 7 and the value
+     * {@code {id: 7}}, the sink guesses that the key belongs in the column {@code id}. If a later record has the key 8 and the value {@code {id: 9}}, the guess
+     * was wrong, and the key gets its own column.
      */
     boolean isRevocable(SinkRecord record) {
         return isRevocable && hasUnnamedParts(record) && KeyColumn.of(record) == null;
@@ -61,7 +63,10 @@ final class KeyColumns {
         return Catalog.match(name, taken) == null ? name : PREFIX + name;
     }
 
-    /** Chooses for each part of the key the column of a field that {@linkplain RepeatedKey repeats the part} in the batch, or else a column of its own. */
+    /**
+     * Chooses a column for each part of the key by looking at the batch's records. If a field of the records' values {@linkplain RepeatedKey equals the part},
+     * the part shares that field's column. Otherwise the part gets a column of its own.
+     */
     List<Choice> byRows(SinkRecord first, boolean isNewTable) {
         var repeated = new RepeatedKey(first, isNewTable && isRevocable(first));
         batch.stream().filter(record -> record.topic().equals(first.topic())).forEach(repeated::observe);
@@ -98,9 +103,9 @@ final class KeyColumns {
     }
 
     /**
-     * Returns whether a column of the primary key may take an unnamed part of the record's key. Parts are assigned by position, but a primary key that the user
-     * has made may have another order. So the record's value must have a field for the column, against which the part is checked. A column that the sink has
-     * made needs no such field, and neither does a tombstone.
+     * Returns whether a column of the primary key may take an unnamed part of the record's key. Such parts are assigned to columns by position, which could put
+     * a part in the wrong column if the user has made the primary key. So the record's value must have a field with the column's name, which lets the sink
+     * check that the part equals that field. This requirement does not apply to a tombstone, or to a column that the sink has made.
      */
     private boolean mayHoldPart(String column, SinkRecord record, Catalog.Table table) {
         return record.value() == null

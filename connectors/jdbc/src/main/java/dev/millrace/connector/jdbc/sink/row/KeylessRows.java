@@ -12,8 +12,8 @@ public final class KeylessRows {
     private KeylessRows() {}
 
     /**
-     * Returns a record without its key, if a mirror has made that key up. A tombstone also gets the deleted row, which it carries in a header, as its value.
-     * All other records are returned unchanged.
+     * Returns a record without its key, if a mirror has made that key up; any other record is returned unchanged. A tombstone with a made-up key carries the
+     * deleted row in a header, and the returned record has that row as its value.
      */
     public static SinkRecord withoutKey(SinkRecord record) {
         if (!Mirror.isKeyless(record)) {
@@ -30,7 +30,9 @@ public final class KeylessRows {
                 record.timestamp());
     }
 
-    /** Returns whether a record that {@link #withoutKey} has returned was a tombstone before that call, which may have given it a value. */
+    /**
+     * Returns whether a result of {@link #withoutKey} is a delete. Testing for a null value is not enough, since that method puts the deleted row in the value.
+     */
     public static boolean isDelete(SinkRecord record) {
         return record.value() == null || record.headers().lastWithName(Mirror.ROW) != null;
     }

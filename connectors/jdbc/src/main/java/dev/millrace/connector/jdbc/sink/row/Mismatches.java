@@ -133,7 +133,10 @@ public final class Mismatches {
                         .anyMatch(column.name()::equalsIgnoreCase);
     }
 
-    /** Returns a table's description with an empty key and value in place of the missing ones, so that {@link Shapes} treats it as a row. */
+    /**
+     * Turns a record that describes a table into one that {@link Shapes} treats as a row. The given record has schemas, but neither a key nor a value, so this
+     * method fills in empty ones.
+     */
     private static SinkRecord withValues(SinkRecord record) {
         Schema key = record.keySchema();
         Object keyValue = key == null ? null : key.type() == Schema.Type.STRUCT ? new Struct(key) : "";
@@ -251,9 +254,11 @@ public final class Mismatches {
     }
 
     /**
-     * Returns whether the table's keys don't suit upserts by the columns {@code key}. As a rule, an upsert needs a unique constraint on exactly these columns.
-     * It needs none if the sink searches for each row ({@code isSearched}), or if the database runs upserts without one. In these two cases, the only mismatch
-     * is a primary key on just some of the columns, since it would merge different rows.
+     * Returns whether an existing table has the wrong keys for upserts that find their row by the columns {@code key}.
+     *
+     * <p>If the sink searches for each row ({@code isSearched}), or the database runs upserts without a unique constraint, the table needs no such constraint.
+     * The table is then wrong if its primary key has just some of the columns in {@code key}, since that primary key would merge different rows. In all other
+     * cases, the table needs a unique constraint on exactly the columns in {@code key}.
      */
     private boolean lacksUniqueKey(Catalog.Table existing, List<String> key, boolean isSearched) {
         if (isSearched || engine.dialect().keylessUpsert() != Dialect.KeylessUpsert.FAILS) {

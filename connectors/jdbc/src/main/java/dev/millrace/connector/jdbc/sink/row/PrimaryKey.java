@@ -6,7 +6,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * The settings {@code pk.mode} and {@code pk.fields}, which say from which part of a record a row takes its primary key.
  *
- * @param fields the fields that make up the key; empty to let the sink choose. For values without a name, such as a plain key or an offset, the columns' names
+ * @param fields the fields that make up the key; empty to let the sink choose. If the key does not come from fields, as with a plain number or with
+ *     {@code pk.mode=kafka}, this list names the key's columns instead
  */
 public record PrimaryKey(Mode mode, List<String> fields) {
 
@@ -17,7 +18,7 @@ public record PrimaryKey(Mode mode, List<String> fields) {
         KAFKA,
         RECORD_KEY,
         RECORD_VALUE,
-        /** The record's key; without one, the named fields of the value, if any. */
+        /** Uses the record's key. For a record without a key, uses the value's fields that {@code pk.fields} names; if it names none, the row has no key. */
         AUTO
     }
 

@@ -11,8 +11,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Handles a change of a source table's primary key. The mirror signals that change by tombstones with the header {@link Mirror#REKEYED}, and then sends all
- * rows again. This class renames the target table, so that the next row creates a table with the new key. If the sink may not rename the table, the table must
- * be empty, or the task fails.
+ * rows again. This class moves the target table out of the way by renaming it, so that the next row creates a table with the new key. If the sink may not
+ * rename the table, and the table has rows, the task fails.
  */
 public final class RekeyedTables {
 

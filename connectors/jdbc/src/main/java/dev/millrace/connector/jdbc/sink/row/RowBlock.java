@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows with the same action and target, in columnar form. No key has a null.
+ * Rows with the same action and target, in columnar form. The values in the key's columns are not null.
  *
  * @param heapBytes the estimated memory of the rows and their records
  */

@@ -36,7 +36,7 @@ public final class RowIdentity implements Function<SinkRecord, @Nullable Object>
         this.tableTypes = tableTypes;
     }
 
-    /** Returns null if a record lacks its key, or if it can neither replace nor delete another record's row, as with {@code pk.mode=kafka}. */
+    /** Returns the identity of a record's row. Returns null if the record lacks its key, or can't replace or delete a row, as with {@code pk.mode=kafka}. */
     @Override
     public @Nullable Object apply(SinkRecord record) {
         PrimaryKey key = rules.primaryKey();

@@ -17,10 +17,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces a generated row id with the key that the user has declared. The rows of some queries have such an id as their record key. The declared key consists
- * of the fields in {@code pk.fields}, or else of the columns of the table's primary key.
+ * Replaces a generated row id with the key that the user has declared. Some queries generate an id for each row of their result, and use that id as the
+ * record's key. The declared key consists of the fields in {@code pk.fields}, or else of the columns of the table's primary key.
  *
- * <p>After this replacement, a delete must match all values of the old row, not only its key, since another row may have taken that key in the meantime.
+ * <p>After this replacement, a delete must match all values of the old row. A delete by the declared key alone could remove another row that has taken the same
+ * key in the meantime.
  */
 final class RowIds {
 
@@ -38,7 +39,10 @@ final class RowIds {
         this.keys = new ShapeCache<>(rules, shapes, this::keySchema);
     }
 
-    /** Returns the record with the declared key in place of its id, or unchanged if it lacks either. A changed tombstone gets the deleted row as its value. */
+    /**
+     * Returns the record with the declared key in place of its generated id. If the record has no such id, or no key is declared, the record is returned
+     * unchanged. When the id of a tombstone is replaced, the deleted row is copied from the tombstone's header to the value of the result.
+     */
     SinkRecord replace(SinkRecord record) throws RowException {
         SinkRecord row = hasId(record) ? Mirror.rowInHeader(record).orElse(record) : null;
         if (row == null
@@ -66,8 +70,9 @@ final class RowIds {
     }
 
     /**
-     * Returns whether a record is a tombstone that has only a generated id, without the deleted row, and can't match any row. The id is one text, so it matches
-     * nothing if the declared key has several columns or a column that is not text, or if the table is missing.
+     * Returns whether a record is a tombstone whose generated id can't match any row. This concerns tombstones that don't carry the deleted row in a header, so
+     * that the id itself must be compared with the declared key. The id is a single string. It can't match if the table is missing, or if the declared key has
+     * several columns or is not a text column.
      */
     boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null

@@ -70,8 +70,10 @@ public final class RowMaker {
             BitSet behind) {
 
         /**
-         * Returns whether a column must be widened before it takes this record's value. If the column's field has become text, null and special values such as
-         * infinity need no widening: sources send special values as text, but a column of numbers or times may be able to hold them.
+         * Returns whether a column must be widened before it takes this record's value. As a rule, the columns in {@code behind} must be widened.
+         *
+         * <p>The exception is a column of numbers or times whose field now has the type text. Such a column is not widened for null, or for a special value
+         * such as infinity. Sources send special values as text, but the column may be able to hold them.
          */
         boolean isBehind(SinkRecord record, int index) throws ValueException {
             if (!behind.get(index) || from.ownColumn(inputs.get(index).column().name()) != null) {
@@ -94,12 +96,13 @@ public final class RowMaker {
     private final ShapeCache<Mapping> mappings;
     private final Set<List<Object>> warnings = new HashSet<>();
 
-    /** Caches for each topic whether the first case of {@link #deletesNothing} applies. It is cleared for each batch and each new shape. */
+    /** Caches for each topic whether {@link #deletesNothing} skips its tombstones because the table is missing. Cleared for each batch and each new shape. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
 
     /**
-     * The table that each topic was last mapped to. When a source's table moves to another schema, its topic stays the same, and only records with a value show
-     * the move. So when a topic's table changes, all cached mappings are dropped, and tombstones then go to the new table too.
+     * The table that each topic was last mapped to. When a topic's table changes, all cached mappings are dropped, so that tombstones don't keep going to the
+     * old table. This happens when a source's table moves to another schema: the topic stays the same, and the move shows in records with a value but not in
+     * tombstones.
      */
     private final Map<String, TableName> tablesOfTopics = new HashMap<>();
 
@@ -124,8 +127,9 @@ public final class RowMaker {
     }
 
     /**
-     * Returns whether a record is a tombstone that can be skipped, since it has no row to delete. In the first case, the table is missing, and only a record
-     * with a value can show which columns the key needs. In the second case, the tombstone has only a generated row id, which can't match the table's key.
+     * Returns whether a record is a tombstone that can be skipped, since it has no row to delete. There are two cases. In the first, the table is missing, and
+     * the sink can't create it from a tombstone, since it needs a record's value to choose the key's columns. In the second, the tombstone's key is a generated
+     * row id that can't match the table's key; see {@link RowIds#deletesNothing}.
      */
     public boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null || record.key() == null || !rules.deletes() || TableHeader.of(record) != null) {
@@ -206,8 +210,9 @@ public final class RowMaker {
     }
 
     /**
-     * If a record has a {@link TableDescription}, creates the missing table, or rebuilds an empty one that does not fit. If the record has only the description
-     * and no row, this also adds missing columns.
+     * Prepares a table from the {@link TableDescription} in a record; does nothing if the record has none. It creates a missing table, or rebuilds an empty
+     * table that does not fit the description. If the record carries no row, this method adds missing columns as well; otherwise they are added when the row is
+     * converted.
      */
     public void define(SinkRecord record) throws RowException {
         try {
@@ -305,8 +310,9 @@ public final class RowMaker {
     }
 
     /**
-     * Checks a null in a key, and throws unless the key is that of a query's result, where GROUP BY can produce a group for NULL. Even that group's row is
-     * refused if the column is part of the table's primary key. The delete of that row is let through, and simply finds nothing.
+     * Throws if a null is not allowed in a column of the key. A null is allowed in the key of a query's result, since GROUP BY can produce a group for NULL.
+     * However, a column of the table's primary key can't store null, so a row for that group is refused there. A tombstone for that group is accepted, and
+     * deletes nothing.
      */
     private static void requireNullableKey(SinkRecord record, TableColumn column) throws ValueException {
         if (!ResultKey.isKeyOf(record)) {
@@ -462,7 +468,10 @@ public final class RowMaker {
         }
     }
 
-    /** Like {@link Tables#fits}, but also takes a record that only describes a table. A description without {@linkplain #hasExactTypes exact types} fits. */
+    /**
+     * Like {@link Tables#fits}, but the record may be one that describes a table and carries no row. If the types in that description
+     * {@linkplain #hasExactTypes can't be trusted}, this method returns true, so that the table is not rebuilt.
+     */
     public boolean fits(SinkRecord record, Catalog.Table table) throws RowException {
         try {
             TableDescription definition = record.value() == null ? TableDescription.of(record) : null;

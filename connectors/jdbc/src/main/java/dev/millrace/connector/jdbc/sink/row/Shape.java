@@ -19,7 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns that records with the same topic and fields write.
+ * Describes which columns a group of records writes, and where the values come from. Records have the same shape if they have the same topic and fields.
  *
  * @param record the first record of this shape
  * @param inputs the columns with the sources of their values, keys first
@@ -33,7 +33,7 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
         @Nullable
         Object value(SinkRecord record) throws ValueException;
 
-        /** Returns the values of many records; null if they have to be read from each. */
+        /** Returns this column's values for a whole batch; null if they have to be read record by record. */
         default @Nullable ColumnVector vector(ColumnarSinkRecords records) {
             return null;
         }
@@ -69,8 +69,9 @@ record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> 
     record Copy(int index, KeyPart part, Input field) {}
 
     /**
-     * Returns the names of the key's nullable columns if the records are the result of a query, as with GROUP BY; otherwise an empty list. If there are such
-     * columns, a new table gets no primary key, since a primary key would refuse the group for NULL.
+     * Returns the names of the key's nullable columns if the records are the result of a query; otherwise an empty list. These are typically the columns of a
+     * GROUP BY, which can produce a group for NULL. If the list is not empty, a new table gets no primary key, since a primary key would refuse that group's
+     * row.
      */
     List<String> groups() {
         return inputs.stream()

@@ -18,7 +18,9 @@ final class ShapeCache<T> {
     /** Limits the cache, since records without a schema can have any number of different fields. */
     private static final int SHAPES_MAX = 1000;
 
-    /** Identifies records of the same shape: key and value by their schemas, or else by their fields or classes. */
+    /**
+     * Identifies a shape. {@code key} and {@code value} describe the structure of a record's key and value: by a schema, a map's field names, or a Java class.
+     */
     private record ShapeKey(
             String topic,
             @Nullable Object key,

@@ -205,7 +205,11 @@ final class Shapes {
         return asKey(field != null && hasFieldsType ? new Input(field.column(), own.schema(), source) : own);
     }
 
-    /** Returns the column for a key that is a single value. The source's name for it comes first, then a primary key of one column, then a guess. */
+    /**
+     * Returns the column for a key that is a single value. The first choice is the column name that the source has sent. If the source has sent none, or the
+     * table lacks that column, the table's primary key is used, provided that it has one column. The last resort, with {@code pk.mode=auto}, is a guess by
+     * {@link KeyColumns#byRows}.
+     */
     private String keyColumn(SinkRecord record, TableName wanted) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = tables.find(wanted);
@@ -273,9 +277,11 @@ final class Shapes {
     }
 
     /**
-     * Returns a field's schema, marked with {@link NearestType} if its column should get the database's closest type, such as uuid in place of text. The mark
-     * goes on durations, intervals and UUIDs in the key of a query's result, and on JSON that the source's column stores as unchanged text. The sink adds the
-     * mark itself, since a mark in the topic's schema would change the serialized bytes of the keys.
+     * Returns a field's schema, marked with {@link NearestType} if its column should get the database's closest type, such as uuid in place of text. Two kinds
+     * of field get the mark. The first is a duration, interval or UUID in the key of a query's result. The second is JSON whose column in the source keeps the
+     * text unchanged.
+     *
+     * <p>The mark is added here and not in the topic's schema, where it would change the serialized bytes of the keys.
      */
     private static Schema typeOf(Field field, Schema struct) throws RowException {
         try {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The insert, upsert, update or delete that one record makes in a table.
  *
  * @param values the values to pass to the driver, one for each column of the target
- * @param unavailable the name of a column whose value the source did not send for an upsert, so that the row can only be updated and must exist; else null
+ * @param unavailable null, unless an upsert has become an update because the source did not send a column's value. It then names that column. The row must
+ *     already exist in the table, since it can't be inserted without that value
  * @param equalRows for a delete from a table without a key: how many rows with the same values must remain in the table
  */
 public record SinkRow(
@@ -80,7 +81,7 @@ public record SinkRow(
         return value instanceof Object[] array ? (long) array.length * FIELD_BYTES : 0;
     }
 
-    /** Returns the values of some columns; null if there are no columns, or if one is missing or null. */
+    /** Returns this row's values for the given columns. Returns null if the list is empty, or if the row lacks one of the columns or has null in it. */
     public @Nullable Key valuesOf(List<String> columns) {
         List<Object> found = new ArrayList<>(columns.size());
         for (String column : columns) {

@@ -28,8 +28,9 @@ record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean 
         fresh.groups()
                 .forEach(name -> wanted.computeIfPresent(name, (same, group) -> new Column(name, group.type(), false)));
         List<Column> key = wanted.values().stream().filter(Column::key).toList();
-        // The key's columns count as known only if each is also a field of the value. If one is not, the first rows may
-        // just have been too few to show which field repeats the key. Then only the number of key columns is compared.
+        // The new key's columns are compared by name if all of them are fields of the record's value. Otherwise just
+        // their number is compared: the names are uncertain, since the first rows may have been too few to show which
+        // field equals the key.
         boolean isKeyKnown = key.stream().allMatch(part -> fresh.order().contains(part.name()));
         boolean isOutdated = key.size() != table.primaryKey().size()
                 || fresh.order().stream().anyMatch(name -> wanted.containsKey(name) && table.column(name) == null);
@@ -56,7 +57,10 @@ record TableComparison(Map<TableColumn, Column> made, List<Column> key, boolean 
                 });
     }
 
-    /** Returns whether a column needs another type. It compares kinds, since a catalog may name a type differently. A wider type of the same kind is fine. */
+    /**
+     * Returns whether a column of the type {@code present} must be changed to the type {@code declared}. It compares the kinds of the types and not their
+     * names, since a catalog may report a type under another name. A column that is wider than needed, and of the same kind, can stay.
+     */
     private static boolean differs(ColumnType declared, ColumnType present, SqlTypes types) {
         return switch (declared.kind()) {
             case JSON -> !types.holdsDocuments(present);

@@ -43,7 +43,7 @@ public final class TableScan implements AutoCloseable {
      */
     private final boolean sharesConnection;
 
-    /** Whether each page has its own query, as needed in databases where an open query keeps the sink from committing. */
+    /** Whether each page is read by a separate query. This is needed in databases where a query that stays open would keep the sink from committing. */
     private final boolean hasPages;
 
     private @Nullable ResultSet result;
@@ -146,7 +146,7 @@ public final class TableScan implements AutoCloseable {
         return rows;
     }
 
-    /** Returns whether later commits can't change the remaining rows. */
+    /** Returns whether the rest of the scan is unaffected by later commits. That is so if the scan has ended, or if it reads all rows with a single query. */
     public boolean isOneState() {
         return hasEnded || !hasPages;
     }

@@ -39,7 +39,7 @@ public final class Tables {
      * The settings for tables.
      *
      * @param types the types of the tables to write to, as the driver names them, such as TABLE or VIEW
-     * @param addsRequired whether a required field without a default gets a new column too
+     * @param addsRequired whether the sink may add a column for a required field without a default, although the existing rows have no value for it
      * @param foldsNames whether the names of new tables and columns get the case that the database gives to unquoted names
      * @param zone the time zone in which a column's default is stored if it is a point in time
      */
@@ -114,7 +114,10 @@ public final class Tables {
         return described.growth().mayGrow(table, column);
     }
 
-    /** Returns whether a sink has made a column, this sink may still widen it, and at most one sink has written to its table. */
+    /**
+     * Returns whether this sink may treat a column as its own. A sink must have made the column, this sink must be allowed to widen it, and the table must not
+     * be shared by several sinks.
+     */
     public boolean isOwn(TableName table, TableColumn column) {
         return mayGrow(table, column) && !described.growth().isShared(table);
     }
@@ -129,8 +132,8 @@ public final class Tables {
     }
 
     /**
-     * Returns whether the sink may change a table's columns and key when the records of a topic change theirs. The settings must allow that, and this connector
-     * must have created the table for the record's topic.
+     * Returns whether the sink may change a table's columns and key to follow a change in the fields or key of a topic's records. The settings must allow such
+     * changes, and this connector must have created the table for the record's topic.
      */
     public boolean follows(TableName table, SinkRecord record) {
         return separatesKeys() && described.isMadeFor(table, record.originalTopic());

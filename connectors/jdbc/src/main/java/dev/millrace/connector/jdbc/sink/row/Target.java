@@ -41,7 +41,7 @@ public record Target(
         return columns.subList(keys, columns.size());
     }
 
-    /** Returns the columns that identify a row: the key of the settings, else that of the table. Empty without one. */
+    /** Returns the columns that identify a row: this target's key columns, or the table's primary key if {@code keys} is 0. Empty if there are neither. */
     public List<String> identity() {
         return keys > 0 ? Dialect.names(keyColumns()) : definition.primaryKey();
     }

@@ -51,7 +51,7 @@ public record ValueStatements(Connection connection, Dialect dialect) {
         }
     }
 
-    /** Tells in one query, for each list of parameters, whether a table has a row that meets a WHERE clause. */
+    /** Tests a WHERE clause with several lists of parameters, in a single query. Bit i of the result is set if the table has a row that matches list i. */
     public BitSet exist(TableName table, String where, List<? extends List<?>> keys) throws SQLException {
         String exists = "EXISTS (SELECT 1 FROM " + dialect.quote(table) + where + ")";
         String sql = "SELECT " + String.join(", ", Collections.nCopies(keys.size(), exists));

@@ -47,7 +47,7 @@ public final class ColumnValues {
     private static final Pattern JSON_LIST = Pattern.compile("\\s*\\[(?!-?\\d+:)");
 
     /**
-     * A column and the schema of its values, prepared for many values.
+     * Holds the conversion from a schema to a column's type, so that the conversion is chosen once and reused for many values.
      *
      * @param schema null for values without one
      */
@@ -98,7 +98,7 @@ public final class ColumnValues {
                 && !types.holdsDocuments(fitting.column());
     }
 
-    /** Returns how the last {@link #fit} has changed its value; null if that is exact. */
+    /** Returns how the last call of {@link #fit} has changed the value that it was given; null if the conversion was exact. */
     public @Nullable Loss loss() {
         return loss;
     }
@@ -118,13 +118,16 @@ public final class ColumnValues {
         return types.driverValue(column, value);
     }
 
-    /** Returns whether SQLite gets a value unconverted. False for a logical type, and for a number that a text or float column would convert inexactly. */
+    /**
+     * Returns whether a value may keep its own type in a column of another type, as SQLite allows. A value of a logical type, such as a date, may not. Neither
+     * may a number in a text or float column, since SQLite would convert that number itself, and might lose digits.
+     */
     private static boolean keepsType(ColumnType column, @Nullable Schema schema, Object value) {
         boolean convertsNumbers = column.kind() == Kind.TEXT || column.kind() == Kind.FLOAT64;
         return ConnectTypes.logicalType(schema) == null && !(value instanceof Number && convertsNumbers);
     }
 
-    /** Returns whether a logical type is written as its underlying number, text or bytes, as a timestamp is for a BIGINT column. */
+    /** Returns whether a value of a logical type is written as its underlying number, text or bytes. For example, a timestamp goes to a BIGINT as a number. */
     private static boolean keepsCarrier(ColumnType column, @Nullable Schema schema) {
         LogicalType logical = column.isTemporal() ? null : ConnectTypes.logicalType(schema);
         if (schema == null || logical == null) {
@@ -134,8 +137,8 @@ public final class ColumnValues {
             case MICRO_DURATION, NANO_DURATION ->
                 column.kind() != Kind.INTERVAL && !(column.kind() == Kind.TEXT && NearestType.isWanted(schema));
             case BITS -> column.kind() != Kind.BITS;
-            // A time goes to a column of whole numbers as its underlying number. Sinks that don't know Debezium's time
-            // types create such columns for them, so an existing table may have one.
+            // A date or time goes to a column of whole numbers as its underlying number. An existing table may have
+            // such a column because it was created by another sink that doesn't know Debezium's time types.
             case DATE,
                     TIME,
                     MICRO_TIME,
@@ -254,8 +257,8 @@ public final class ColumnValues {
     }
 
     /**
-     * Converts a number to a column's scale, and refuses it if it has too many digits. A float with a schema is rounded to the scale instead of being refused
-     * for its fraction, since a binary fraction seldom has an exact short decimal form.
+     * Converts a number to a column's scale, and refuses it if it has too many digits before or after the decimal point. As an exception, a float or double
+     * that has a schema is rounded to the scale, since a binary fraction seldom has an exact short decimal form.
      */
     private BigDecimal decimal(ColumnType column, Object value, boolean typed) throws ValueException {
         BigDecimal number = Numbers.toDecimal(value);
@@ -325,8 +328,8 @@ public final class ColumnValues {
     }
 
     /**
-     * Converts a value for a column of bytes. Text that is decoded as Base64 gets a warning only if it has a schema. Without a schema there is no warning,
-     * since Base64 text is the only way in which plain JSON can carry bytes.
+     * Converts a value for a column of bytes. If it decodes text as Base64, and the text has a schema, it reports {@link Loss#BASE64}, which causes a warning.
+     * Text without a schema causes no warning, since Base64 text is the only way in which plain JSON can carry bytes.
      */
     private byte[] bytes(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
         byte[] bytes = Conversions.toBytes(value);

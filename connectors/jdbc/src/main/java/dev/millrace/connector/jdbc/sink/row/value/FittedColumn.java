@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The values of many rows for one column of a table. Immutable. */
 public sealed interface FittedColumn {
 
-    /** Returns the driver's value, as a row has it. */
+    /** Returns the value at a row index, as the object that is passed to the driver. */
     @Nullable
     Object get(int row);
 

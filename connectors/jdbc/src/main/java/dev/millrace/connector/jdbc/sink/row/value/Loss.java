@@ -20,7 +20,7 @@ public enum Loss {
                     + " use a JSON column, and write all rows again"),
     /** Text such as "42" becomes a number. This gets no warning, since the user has chosen a column of numbers for it. */
     TEXT_AS_NUMBER(false, ""),
-    /** -0.0 is stored as 0.0. That is allowed in a key too, since the two are equal as numbers. */
+    /** -0.0 is stored as 0.0. This does not merge different keys, since the two are equal as numbers, so it is allowed in a key. */
     NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
 
     private final boolean mergesKeys;

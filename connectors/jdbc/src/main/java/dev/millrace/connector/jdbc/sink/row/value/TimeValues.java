@@ -31,8 +31,8 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts values for columns of dates, times of day and timestamps. Text that is not ISO 8601 goes to the database as it is. If the database parses such text,
- * this class refuses text of which the column would drop a part, such as the zone.
+ * Converts values for columns of dates, times of day and timestamps. Text that is not ISO 8601 goes to the database unchanged. However, this class refuses such
+ * text if the database would parse it and drop a part of it, such as the zone.
  */
 public final class TimeValues {
 
@@ -79,7 +79,10 @@ public final class TimeValues {
                                 + Pattern.quote(named.getDisplayName(true, TimeZone.SHORT, Locale.US)));
     }
 
-    /** Converts a number without a schema as Connect's JSON means it: days for a date, else milliseconds. */
+    /**
+     * Converts a number without a schema to a date or time. As in Kafka Connect's JSON format, the number counts days if the column holds dates, and
+     * milliseconds otherwise.
+     */
     static Object ofCount(ColumnType column, Object count) throws ValueException {
         Schema schema = switch (column.kind()) {
             case DATE -> Date.SCHEMA;
