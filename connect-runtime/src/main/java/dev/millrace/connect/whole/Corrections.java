@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Reads ahead in a partition to find the correction of a row that a mirror has sent and the target has refused. A correction is a later record with the same
  * key. Once one is found, the sink reads its input again, and skips the records that later records supersede.
  *
- * <p>Only records that are written outside a step need this: those of topics without positions, and those of a step that its writer has split. Without
- * positions, all source transactions up to the correction are then written as one transaction, so readers of the target never see a state in which a skipped
- * row is missing. After a split, {@link SinkSteps} begins another step, which includes the correction. Task's thread only.
+ * <p>Only records that are written outside a step need this search. In both of the following cases, the skipped rows and their corrections fall into one
+ * transaction of the target, so readers don't see a state in which a skipped row is missing. If the topic has no positions, all source transactions up to the
+ * correction are written together. If the sink's writer has split a step into several transactions, {@link SinkSteps} begins another step, which includes the
+ * correction. Task's thread only.
  */
 public final class Corrections {
 
@@ -40,7 +41,7 @@ public final class Corrections {
 
     private static final int KEY_OVERHEAD_BYTES = 128;
 
-    /** One search in a partition, from a refused row to the end of the source batch that corrects it. */
+    /** One search in a partition, from a refused row to the end of the {@link SourceBatch} that has the row's correction. */
     private static final class Search {
         final TopicPartition partition;
         final long start;

@@ -10,8 +10,8 @@ public final class HeldMemory {
     public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
 
     /**
-     * The least size of an allowance for reading ahead, unless that exceeds a quarter of the memory. A sink must buffer a full batch before it can begin to
-     * write a load whose end is not known yet, so it needs room for a few batches.
+     * The least size of an {@linkplain #addAllowances allowance} for reading ahead. It is a few batches, because a sink must buffer a full batch before it can
+     * begin a step whose end is not known yet. If a quarter of {@link #bytesMax} is less than this size, an allowance is that quarter.
      */
     private static final long AHEAD_BYTES_MIN = 4 * SinkBuffers.BATCH_BYTES;
 
@@ -38,8 +38,8 @@ public final class HeldMemory {
     }
 
     /**
-     * Returns the size of one allowance for reading ahead. Record sizes are estimates that include the converted forms. Records that are read ahead are not
-     * converted yet, so they really take only about a quarter of this size.
+     * Returns the size of one allowance for reading ahead, in estimated bytes. The estimate for a record includes the memory that it takes once it is
+     * converted. Records that are read ahead are not converted yet, so a full allowance really takes about a quarter of the returned size.
      */
     long aheadBytesMax() {
         return Math.min(bytesMax / 4, Math.max(AHEAD_BYTES_MIN, bytesMax / Math.max(1, allowances.get())));

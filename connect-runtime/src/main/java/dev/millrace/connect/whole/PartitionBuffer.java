@@ -22,7 +22,7 @@ final class PartitionBuffer {
 
     private static final int BYTES_PER_BYTE = 4;
 
-    /** The high watermarks of the task's plain partitions, and the turn of the task's loop in which they were looked up. */
+    /** The high watermarks of the task's plain partitions (see {@link SinkBuffers}), and the turn (iteration) of the task's loop that looked them up. */
     record Ends(long turn, Map<TopicPartition, Long> offsets) {
         long of(PartitionBuffer buffer) {
             return offsets.getOrDefault(buffer.partition, 0L);
@@ -37,7 +37,10 @@ final class PartitionBuffer {
         private final Deque<Held> records = new ArrayDeque<>(1);
         long bytes;
 
-        /** The first high watermarks that were looked up after this run began; null until then. As a rule, the whole source batch lies below them. */
+        /**
+         * The high watermarks from the first lookup after this run began; null until that lookup. As a rule, the run's whole source batch lies below them, as
+         * {@link WholeTransactions} explains.
+         */
         @Nullable
         Ends ends;
 
@@ -67,7 +70,7 @@ final class PartitionBuffer {
         this.partition = partition;
     }
 
-    /** Buffers a record. It reuses the previous record's equal headers, since headers take most of a small record's memory. */
+    /** Buffers a record. A header that equals one of the previous record is shared with that record, since headers take most of a small record's memory. */
     void add(ConsumerRecord<byte[], byte[]> record, Corrections corrections) {
         Header[] headers = record.headers().toArray();
         long size = length(record.key()) + length(record.value());

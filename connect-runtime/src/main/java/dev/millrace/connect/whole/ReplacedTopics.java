@@ -14,14 +14,17 @@ import org.jspecify.annotations.Nullable;
 public final class ReplacedTopics {
     private static final long LOOK_MS = 100;
 
-    /** Topics whose new rows are all written, and the end offsets that the sink must reach to have those rows. */
+    /** The topics to which their sources or jobs have written all new rows, and the end offsets that the sink must reach to have those rows. */
     public record Complete(Set<String> topics, Map<TopicPartition, Long> ends) {
         static final Complete NONE = new Complete(Set.of(), Map.of());
     }
 
     /** The sources and jobs that write a sink's topics, directly or through other topics. */
     public interface Writers {
-        /** Returns the complete topics; null while a writer still fills one, or if that is unknown. Leaves out topics behind a halted source or job. */
+        /**
+         * Returns which of these topics are complete. A topic that depends on a halted source or job is left out. Returns null while a source or job is still
+         * filling one of the topics, or while their state is unknown.
+         */
         @Nullable
         Complete look(Set<String> topics);
     }
@@ -54,7 +57,10 @@ public final class ReplacedTopics {
         return Objects.requireNonNullElse(complete, Complete.NONE);
     }
 
-    /** Returns whether some topics are being replaced, and not all of them are known to wait for a halted source or job. */
+    /**
+     * Returns whether a replacement may be making progress. Returns false if no topic is being replaced, or if the last look at the writers has shown that all
+     * replaced topics wait for a halted source or job.
+     */
     public boolean areUnderWay() {
         return !names.isEmpty() && !Complete.NONE.equals(complete);
     }

@@ -126,7 +126,7 @@ public final class SinkBuffers {
         }
     }
 
-    /** Drops the records of a partition in which the task has moved the consumer. */
+    /** Drops a partition's buffered records. Call it when the task has made the consumer seek in that partition. */
     public void onSeek(TopicPartition partition) {
         plain.replace(partition, new PartitionBuffer(partition));
         stepped.replace(partition, new PartitionBuffer(partition));
@@ -273,7 +273,7 @@ public final class SinkBuffers {
                 .sum();
     }
 
-    /** Returns whether the consumer has yet to read the first record of a partition that has records in this step. */
+    /** Returns whether a partition has an end above 0 in {@code ends}, but the consumer is still at offset 0 there, or at an unknown offset. */
     boolean lacksFirstRecord(Map<TopicPartition, Long> ends) {
         return stepped.values().stream().anyMatch(buffer -> buffer.endIn(ends) > 0 && buffer.position(input) <= 0);
     }

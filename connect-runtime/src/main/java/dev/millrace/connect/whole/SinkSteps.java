@@ -31,7 +31,7 @@ public final class SinkSteps {
         /** Pauses these partitions for the open step, and lifts that pause from all others. */
         void hold(Set<TopicPartition> partitions);
 
-        /** Returns false while the task has yet to get partitions of these topics. */
+        /** Returns whether the task has all partitions of the matching topics that it expects; false while it still waits for some to be assigned. */
         boolean hasAll(Predicate<String> topics);
     }
 
@@ -46,13 +46,13 @@ public final class SinkSteps {
         /** The step is being written before its end is known. It will end at the first position that covers its records. */
         STREAMING,
         WRITING,
-        /** The writer can't write the step as one transaction, so its records are delivered as plain batches. */
+        /** The writer can't write the step as one transaction, so it gets the step's records in ordinary batches, outside a step. */
         IN_PARTS
     }
 
     /**
-     * The longest single wait, or poll, while records can't be committed until a new position is announced. It is short because waiting delays the records of
-     * other topics.
+     * The longest time for one wait or one poll while the task has records that it can't commit until a new position is announced. The time is short because
+     * waiting delays the records of other topics.
      */
     private static final long WAIT_MS_MAX = 10;
 
@@ -66,8 +66,8 @@ public final class SinkSteps {
     private static final long SILENCE_MS_MAX = 30_000;
 
     /**
-     * After this time without records, a step counts as stalled. It then checks that its end offsets still exist in their partitions. A stalled step in the
-     * phase {@code STREAMING} is rolled back instead if other tables are waiting for it.
+     * After this time without records, a step counts as stalled. A stalled step in the phase {@code STREAMING} is rolled back if the records of other tables
+     * are waiting for it to end. In the other phases, a stalled step checks that its end offsets still exist in their partitions.
      */
     private static final long STALL_MS = 2_000;
 
@@ -91,7 +91,7 @@ public final class SinkSteps {
     private Phase phase = Phase.IDLE;
     private @Nullable OpenStep step;
 
-    /** The position at which the step ends. While a step is streaming, the position that it has started from. */
+    /** The goal at which the step ends. In the phase {@code STREAMING}, the end is not known yet, and this field holds the goal that the step started from. */
     private Goal goal = Goal.NONE;
 
     /** The end offsets up to which buffered records go to the writer. */
@@ -139,7 +139,7 @@ public final class SinkSteps {
         return step;
     }
 
-    /** Returns the replaced topics that the step completes. */
+    /** Returns the {@linkplain ReplacedTopics replaced topics} whose new rows are all in the target once the current step is committed. */
     public Set<String> completed() {
         return goal.completed();
     }
@@ -270,8 +270,10 @@ public final class SinkSteps {
 
     /**
      * Ends the phase {@code STREAMING} if a position now covers the records that the step has delivered. Returns false if the step must be rolled back, mainly
-     * because other tables have waited too long. A rollback loses the step's work, so the tables first wait as long as the step had run when their wait began,
-     * but at most {@link #PAUSE_MS_MAX}, and not at all once the step is stalled.
+     * because the records of tables outside the step have waited too long for it to end.
+     *
+     * <p>A rollback loses the step's work, so the longer the step has run, the longer those tables must wait. For example, if they begin to wait 5 seconds into
+     * the step, the step gets 5 more seconds. It gets at most {@link #PAUSE_MS_MAX}, and no more time at all once it is stalled (see {@link #STALL_MS}).
      */
     private boolean followStream(long nowMs) {
         Set<String> topics = goals.topics();
@@ -292,7 +294,10 @@ public final class SinkSteps {
         return goals.topics().containsAll(topics) && (phase == Phase.WRITING || nowMs - patienceMs < othersWaitSinceMs);
     }
 
-    /** Replaces an expired goal with the newest one, and drops the unreachable ends of a stalled step. Returns false if the step must start over. */
+    /**
+     * Updates the step's goal if it may have become unreachable. A stalled step drops the end offsets that lie beyond the ends of their partitions. A goal
+     * whose position is no longer valid is replaced with the newest goal. Returns false if the step must start over.
+     */
     private boolean renewGoal(long nowMs) {
         if (phase == Phase.IDLE) {
             return true;
@@ -473,7 +478,10 @@ public final class SinkSteps {
         return failedEnds != null;
     }
 
-    /** Returns whether the failed step ended at the newest position, so that no later record can correct it yet. */
+    /**
+     * Returns whether a step has failed, and no position was announced beyond the one that it was to reach. A retry would then have no later records that could
+     * correct the failure.
+     */
     public boolean hasFailedAtNewest() {
         return failedEnds != null
                 && failedEnds.equals(goals.positions().newest(goals.topics()).ends());

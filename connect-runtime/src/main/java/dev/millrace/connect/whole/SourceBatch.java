@@ -11,8 +11,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a group of records that a target must apply together. The group is either a numbered batch of a mirror's source transactions, or one commit of a
- * query whose rows have generated ids as their keys. For such a query, {@code mirror} holds the topic and partition of the records.
+ * Identifies a group of records that a target must apply together. There are two kinds of group. One is a numbered batch of a mirror's source transactions. The
+ * other is one commit of a query whose result rows have generated ids as their keys. For the second kind, the component {@code mirror} holds the records' topic
+ * and partition, such as {@code orders-0}, in place of a mirror's name.
  */
 record SourceBatch(String mirror, long number) {
 

@@ -24,7 +24,12 @@ import org.slf4j.LoggerFactory;
 final class StepGoals {
     private static final Logger LOG = LoggerFactory.getLogger(StepGoals.class);
 
-    /** The end of a step: a position, the end offsets to write up to, and the replaced topics that have all their rows before those offsets. */
+    /**
+     * The end of a step.
+     *
+     * @param ends the offsets up to which the step writes
+     * @param completed the {@linkplain ReplacedTopics replaced topics} whose new rows all lie before {@code ends}
+     */
     record Goal(Position position, Map<TopicPartition, Long> ends, Set<String> completed) {
         static final Goal NONE = new Goal(new Position(0, Map.of(), Map.of()), Map.of(), Set.of());
 
@@ -69,8 +74,8 @@ final class StepGoals {
     }
 
     /**
-     * Reads all positions that were announced so far, but only after a rebalance, or if a polled or replaced topic is seen for the first time. Returns false if
-     * the reading fails; the caller must then poll the same records again.
+     * Reads all positions that were announced so far, if there was a rebalance, or if a polled or replaced topic is seen for the first time. Otherwise it does
+     * nothing. Returns false if the positions can't be read; the caller must then poll the same records again.
      */
     boolean sync(Set<TopicPartition> polled) {
         List<String> unknown = Stream.concat(polled.stream().map(TopicPartition::topic), replaced.names().stream())
@@ -89,7 +94,10 @@ final class StepGoals {
         }
     }
 
-    /** Decides again which topics are delivered in steps, and warns of tables that are held back. Returns whether there may be a new goal. */
+    /**
+     * Decides again which topics are delivered in steps, and warns of tables that stay behind the others because a job is not running. Returns whether there
+     * may be a new goal.
+     */
     boolean refresh() {
         if (syncedTopics.isEmpty() || (version != null && version == positions().version())) {
             return !replaced.names().isEmpty();
@@ -161,8 +169,9 @@ final class StepGoals {
         Set<String> completed = new Goal(position, ends, Set.of()).covers(needed) ? complete.topics() : Set.of();
         ends.keySet().removeIf(each -> replaced.names().contains(each.topic()) && !completed.contains(each.topic()));
         if (completed.isEmpty() && replaced.areUnderWay()) {
-            // Topics that come from the same mirror as a replaced topic wait too. Otherwise readers would see their new
-            // rows beside the outdated rows of the replaced topic, such as a view of them.
+            // Also leave out the topics that come from the same mirror as a replaced topic. For example, if a view of a
+            // mirrored table is being replaced, readers would otherwise see the table's new rows beside the view's
+            // outdated rows.
             Set<String> waiting = positions().sharingSource(topics, replaced.names());
             ends.keySet().removeIf(each -> waiting.contains(each.topic()));
         }
@@ -176,9 +185,12 @@ final class StepGoals {
     }
 
     /**
-     * Returns the end offsets for a step that begins before its position is announced. A partition gets the end {@code Long.MAX_VALUE} if the sink has reached
-     * the last end that the partition's writer announced, since all further records belong to that writer's next position. Other partitions are left out. So
-     * are replaced topics, since the step that replaces their rows may lock out readers.
+     * Returns the end offsets for a step that begins before its position is announced. A partition gets the end {@code Long.MAX_VALUE} if its end in
+     * {@code reached} is the last one that its mirror or job has announced. All further records of that partition belong to the next position of that mirror or
+     * job. The other partitions are left out.
+     *
+     * <p>Replaced topics are left out in any case. The step that replaces their rows may lock out the target's readers, so it must not stay open while it waits
+     * for a position.
      */
     Map<TopicPartition, Long> openEnds(Goal reached) {
         Map<TopicPartition, Long> announced = positions().announced(topics);

@@ -22,17 +22,20 @@ import org.jspecify.annotations.Nullable;
  * Decides which consumed records a sink gets next, so that each batch has whole {@link SourceBatch}es, in the order of their numbers. Only a source batch that
  * is too large for the memory is split. This class handles the topics without positions; {@link SinkSteps} handles the others.
  *
- * <p>As a rule, a source batch is written in one Kafka transaction, so a consumer sees its first record only after all its records are written. All its records
- * therefore lie below any high watermarks that are looked up afterwards. A source batch is whole when each partition that may have its records is read up to
- * its watermark, or to a record of another source batch. This test looks only at the buffered records, and remembers no earlier numbers. So it still works
- * after a seek, or when a mirror's numbers go back.
+ * <p>As a rule, a source batch is written in one Kafka transaction, so a consumer sees its first record only after all its records are written. If the high
+ * watermarks are looked up after that first record has arrived, the whole source batch therefore lies below them. A source batch is whole when each partition
+ * that may have its records is read up to its watermark, or to a record of another source batch. This test does not depend on the numbers of the source batches
+ * that were delivered before. So it still works after a seek, or when a mirror numbers its source batches from a lower value again.
  *
  * <p>A partition that is read far ahead of the others is parked: the consumer seeks to the partition's end, and seeks back when the records are needed. The
  * partition is not paused, because the consumer would keep a whole fetch in memory for each paused partition. Task's thread only.
  */
 final class WholeTransactions {
 
-    /** A partition this close to its end counts as almost read. The number covers a poll of 500 records, each followed by a commit marker. */
+    /**
+     * A partition within this many offsets of its end counts as almost read. One poll of 500 records can span that many offsets, if each record is followed by
+     * the commit marker of a Kafka transaction.
+     */
     private static final int POLL_OFFSETS = 1_000;
 
     private final SinkBuffers buffers;
@@ -46,8 +49,8 @@ final class WholeTransactions {
     private long batchBytes;
 
     /**
-     * How many more times {@link #keepFetchesShort} may resume a partition before further records are released. Without this limit, the task would spin while a
-     * source batch waits for an open Kafka transaction.
+     * How many more times {@link #keepFetchesShort} may resume a parked partition. The count is refilled whenever records are released. Without this limit, the
+     * task would park and resume partitions in a busy loop while a source batch waits for an open Kafka transaction.
      */
     private int readsAheadLeft;
 
@@ -181,9 +184,10 @@ final class WholeTransactions {
         if (!buffer.runs.isEmpty()) {
             return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
-        // An empty buffer may still get records of this source batch if the same mirror wrote its last record. If no
-        // mirror wrote that record, the topic's source may have become a mirror since. The partition is then ruled out
-        // only if that record arrived in or after the turn in which the watermarks were looked up.
+        // The buffer is empty, so judge by the partition's last polled record. If a mirror wrote that record, the
+        // partition may continue this source batch if it is the same mirror. If no mirror wrote it, the topic's source
+        // may have become a mirror since. That possibility is ruled out if the record is recent enough: it arrived in
+        // the turn of the task's loop that looked up the watermarks, or later.
         return !input.isPaused(buffer.partition)
                 && (buffer.mirror == null
                         ? buffer.arrivalTurn < limits.turn()
@@ -203,7 +207,7 @@ final class WholeTransactions {
         return ends;
     }
 
-    /** Parks the buffers that are far ahead, and reads on in those that the next source batches need. */
+    /** Parks the partitions that are read far ahead, and resumes those that have nothing buffered beyond their mirror's next source batch. */
     private void steer() {
         Collection<SourceBatch> next = nextSourceBatches();
         long share = buffers.shareOf(buffers.plain());

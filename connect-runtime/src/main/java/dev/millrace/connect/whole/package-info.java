@@ -1,6 +1,7 @@
 /**
- * Buffers a sink's records so that the target shows only states that the source really had. Records are held until they reach a position, which is a consistent
- * set of end offsets that a mirror or job has announced. In topics without positions, records are held until a mirror's transactions are whole.
+ * Buffers a sink's records so that the target shows only states that the source really had. Mirrors and jobs announce such a state as a position: an end offset
+ * for each partition. The sink commits its records from one position to a later one. In a topic without positions, a mirror's records are held until all
+ * records of their source transaction have arrived.
  */
 @Deterministic
 package dev.millrace.connect.whole;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers, for the {@link KeyLogs}, the key hashes of the rows that one transaction writes, deletes, or makes wait for a foreign key. */
+/** Gathers the key hashes that one transaction adds to the {@link KeyLogs}: those of written rows, deleted rows, and rows that wait for a foreign key. */
 public final class KeyChanges {
 
     private final Dialect dialect;

@@ -29,11 +29,12 @@ import org.jdbi.v3.core.statement.Query;
 
 /**
  * Stores which keys each partition has written to each table, in one log for each partition and table. After a topic is deleted, these logs are the only way to
- * tell that topic's rows from the rows of other writers. A key is logged in the transaction that writes its row, or makes the row wait.
+ * tell that topic's rows from the rows of other writers. A key is logged in the transaction that writes its row, or that marks the row as waiting for a foreign
+ * key.
  *
- * <p>A log is stored as a series of rows in the table of offsets, which have the numbers -2, -3 and so on in the partition column. The first row holds the
- * log's {@link Origin}. Each further row holds changes: hashes of keys that were written or deleted, as {@link KeySet} defines them. The offset column holds
- * the number of changes up to and including that row.
+ * <p>A log is stored as a series of rows in the table of offsets (see {@link SinkOffsets}). These rows have the numbers -2, -3 and so on in the partition
+ * column. The first row holds the log's {@link Origin}. Each further row holds changes: hashes of keys that were written or deleted, as {@link KeySet} defines
+ * them. A row's offset column holds the number of changes up to and including that row.
  *
  * <p>A transaction first moves a partition's stored offset, and then adds to the partition's logs. The database's lock on the offset's row thus keeps two tasks
  * from adding to one log at once.
@@ -53,7 +54,10 @@ public final class KeyLogs {
     }
 
     public record Log(String owner, String id, Origin origin) {
-        /** Returns whether the log is sealed, that is, closed for good. Tasks find a log by an id derived from its origin, and sealing makes that id random. */
+        /**
+         * Returns whether the log is sealed, that is, closed for good. An open log has an id that is derived from its origin. Sealing replaces that id with a
+         * random one, so that tasks no longer find the log when they append changes.
+         */
         public boolean isSealed() {
             return !id.equals(origin.id());
         }
@@ -67,14 +71,14 @@ public final class KeyLogs {
     private static final int FIRST = -2;
 
     /**
-     * Replaces the number of changes in the last row of a log that has too many keys. Such a log takes no more changes, and keeps only a sample of its keys.
-     * The sample is enough to recognize the source of the log's rows.
+     * Marks a log that has too many keys. This value stands in the log's last row, in place of the number of changes. An overflowed log takes no more changes,
+     * and keeps just a sample of its keys. The sample is enough to check whether a recreated topic has mostly the same keys as the log's topic had.
      */
     private static final long OVERFLOWED = -1;
 
     /**
-     * A log with more changes than this is compacted: rewritten with one entry for each key that still exists. The limit bounds the memory that a compaction
-     * needs. If more than half this many keys remain afterwards, the log is marked as {@link #OVERFLOWED}.
+     * A log with more changes than this limit is compacted: rewritten with one entry for each key that still exists. The limit bounds the memory that a
+     * compaction needs. If the remaining keys still exceed half the limit, the log is marked as {@link #OVERFLOWED}.
      */
     private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
 
@@ -256,8 +260,8 @@ public final class KeyLogs {
     }
 
     /**
-     * Seals this connector's matching logs, because their topic was recreated or their partition is written again from its beginning. No task adds to a sealed
-     * log. The rows with its keys may be deleted later, unless a present topic has written those keys again.
+     * Seals, that is, closes for good, this connector's logs whose origin matches {@code isGone}. Call it when a topic was recreated, or a partition is written
+     * again from its beginning. The target rows whose keys are in a sealed log may be deleted later, unless a present topic has written those keys again.
      */
     void seal(Predicate<Origin> isGone) {
         invalidate();

@@ -53,7 +53,7 @@ public final class Partitions {
         private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
         private final Map<TopicPartition, StoredOffset> moved;
 
-        /** @param covered all records that the offsets move past, if {@code done} may list only the last record of each partition; else null */
+        /** @param covered the batches with all records that the offsets move past; null if {@code done} and {@code later} already list all those records */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
             progress.split(done, ending, afterStored);
             progress.split(later, beforeStored, beginning);
@@ -151,7 +151,7 @@ public final class Partitions {
 
     private final Map<TopicPartition, Optional<StoredOffset>> offsetsBeforeStep = new HashMap<>();
 
-    /** The topics that were recreated without a partition from which the sink had written rows without a key. */
+    /** The topics that were recreated with fewer partitions, where the sink had written keyless rows from one of the partitions that are now missing. */
     private final Set<String> shrunk = new HashSet<>();
 
     /** The stored state of the connector's partitions that this task does not have, as of the last {@link #reload()}. */
@@ -202,8 +202,9 @@ public final class Partitions {
     }
 
     /**
-     * Seeks to the beginning of each partition that has lost only the last record that the sink has written. Reading normally starts at that record, to check
-     * it, so the partition would deliver nothing and the loss would go unnoticed. An earlier record reveals the loss.
+     * Changes {@code seeks} to 0 for each partition that has lost exactly one written record at its end. Reading normally starts at the last written record, to
+     * check it. For example, with the stored offset 10, reading starts at 9. If record 9 is lost, nothing would be delivered, and the loss would go unnoticed.
+     * From 0, an earlier record arrives first, which tells {@link Progress} that the partition has become shorter.
      */
     private void rewindShortened(Map<TopicPartition, Long> seeks, TableSinkContext worker) {
         Set<TopicPartition> withOffset = seeks.keySet().stream()
@@ -221,9 +222,9 @@ public final class Partitions {
      * Returns the stored state of a partition, or a substitute that keeps {@link Restarts} from duplicating rows without a key.
      *
      * <p>After a topic is recreated, {@link Restarts} compares each partition's first records with the digest stored for that partition, and skips them if they
-     * match. But the recreated topic may spread its records differently over its partitions, and the comparison would then overlook rows that the table already
-     * has. That can happen if this partition has no stored offset although another partition of the old topic has written rows without a key, or if the topic
-     * now has fewer partitions. In both cases, this method returns an offset of the old topic without its digest, so that no comparison is tried.
+     * match. But the recreated topic may spread its records differently over its partitions, and records that the table already has would then be written
+     * again. This method sees that risk in two cases, provided that the old topic has written rows without a key: this partition has no stored offset, or the
+     * topic is in {@link #shrunk}. It then returns an offset of the old topic without its digest, so that no comparison is tried.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);
@@ -349,7 +350,10 @@ public final class Partitions {
         }
     }
 
-    /** Reads the stored offsets again. Rewinds each partition that has lost commits, as after a failover, or whose waiting records differ from the task's. */
+    /**
+     * Reads the stored offsets again. Rewinds a partition if the database has lost commits of it, as after a failover. Also rewinds a partition if the database
+     * and the task disagree on which of its records wait for a foreign key.
+     */
     public void reload() {
         if (offsets != null) {
             waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));
@@ -380,7 +384,10 @@ public final class Partitions {
         }
     }
 
-    /** Resolves stale offsets, forgets waiting records that their topics have lost, and returns the seeks that the worker must make. Call it after a batch. */
+    /**
+     * Returns the seeks that the worker must make after a batch. Before that, it forgets the waiting records that are no longer in their topics, and lets
+     * {@link Restarts} decide how the partitions with a {@link StaleOffset} continue.
+     */
     public Map<TopicPartition, Long> endBatch() {
         Map<TopicPartition, Long> seeks = new HashMap<>();
         if (offsets != null && restarts != null) {

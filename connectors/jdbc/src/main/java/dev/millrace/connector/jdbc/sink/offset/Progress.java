@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * recreated topic. A changed topic id reveals this case. But not all workers know topic ids, and a topic can also keep its id and lose its last records in a
  * crash. So reading starts one record before the stored offset, and that record must have the timestamp of the last written record.
  *
- * <p>The settings may also name a different table than when the offset was stored. Continuing at the stored offset would then skip records that the new
- * table lacks. So reading starts at the worker's own offset. If the worker then delivers a record that was written to the old table, the stored offset counts
- * as a {@link StaleOffset}.
+ * <p>The sink's settings may have changed since the offset was stored, so that they now name another target table. Continuing at the stored offset would then
+ * skip records that the new table lacks. In this case, reading starts at the offset that the worker has for the partition. If the worker then delivers a record
+ * that was written to the old table, the stored offset counts as a {@link StaleOffset}.
  */
 public final class Progress {
 
@@ -49,7 +49,7 @@ public final class Progress {
         @Nullable
         StoredOffset stored;
 
-        /** The offsets of records that the database lists as waiting, and that the worker has yet to deliver again. */
+        /** The offsets of records that the database lists as waiting for a foreign key, and that the worker has yet to deliver again. */
         SortedSet<Long> unread = new TreeSet<>();
 
         /** The table that the offset was stored for, if the settings now name another. Null once a record is accepted. */
@@ -65,7 +65,10 @@ public final class Progress {
 
         Reading reading = Reading.NORMAL;
 
-        /** The offset to rewind to if the database has no usable stored offset: 0, or the first accepted offset if reading began at the worker's offset. */
+        /**
+         * The offset to rewind to if the database has no usable stored offset. It is 0, unless the partition was opened without a stored offset and read from
+         * the worker's offset. In that case, it is the offset of the first accepted record.
+         */
         long start = NONE;
 
         /** The offset from which a rewound or {@linkplain Reading#SKIMMING skimmed} partition must be delivered again; else {@link #NONE}. */
@@ -77,7 +80,7 @@ public final class Progress {
         /** The offset after the highest record that {@link Progress#fresh} has got, whether accepted or dropped. */
         long seen;
 
-        /** Whether the worker is to seek forward to {@link #seen}, since the earlier records of this skimmed partition would only be dropped again. */
+        /** Whether the worker is to seek forward to {@link #seen}. The seek spares a skimmed partition from reading records again just to drop them again. */
         boolean skipsToSeen;
 
         boolean begun;
@@ -163,7 +166,10 @@ public final class Progress {
         return state(partition).hasOffsetOfOtherTopic();
     }
 
-    /** Splits records into those before their partition's stored offset and the others. A record before the stored offset has waited for a foreign key. */
+    /**
+     * Splits records into those before their partition's stored offset and the others. An unwritten record can lie before the stored offset because that offset
+     * moves past records that wait for a foreign key.
+     */
     void split(List<SinkRecord> records, List<SinkRecord> beforeStored, List<SinkRecord> others) {
         TopicPartition partition = null;
         StoredOffset stored = null;
@@ -324,7 +330,10 @@ public final class Progress {
                 .toList();
     }
 
-    /** Returns the offsets of waiting records that the worker has passed without delivering them. The result is a view: clearing it forgets them. */
+    /**
+     * Returns the offsets of waiting records that seem to be gone from their topic: the worker has delivered a later record, but not them. The result is a
+     * view, so clearing it makes the task forget those records.
+     */
     SortedSet<Long> vanished(TopicPartition partition) {
         PartitionState state = state(partition);
         return state.unread.headSet(state.accepted);

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Decides how a partition with a {@link StaleOffset} continues, for example after its topic was deleted and recreated. This class never deletes rows of the
  * target table.
  *
- * <p>The partition is written again from its beginning if that can't duplicate rows: its records have keys, or the topic may be a new one and its table is
- * empty. Otherwise its first records are compared with the stored digest of the written records. If they match, writing continues after them. If they differ,
- * or can't be compared, the task fails.
+ * <p>The partition is written again from its beginning in two cases in which that can't duplicate rows. Either its records have keys, or its table is empty and
+ * its topic may have been recreated. Otherwise the partition's first records are compared with the stored digest (a count and checksum) of the written records.
+ * If they match, writing continues after them. If they differ, or can't be compared, the task fails.
  */
 final class Restarts {
 
@@ -122,7 +122,8 @@ final class Restarts {
         beginAgain(harmless, seeks);
         if (!doubling.isEmpty()) {
             // Read the stored offsets again before comparing or failing. Another task may have found the table empty,
-            // removed the topic's stored offsets, and begun to fill the table. The task's offsets are then not stale.
+            // removed the topic's stored offsets, and begun to fill the table. After the reload, this task then has no
+            // stale offsets of that topic left.
             reload.run();
             doubling.retainAll(progress.staleOffsets());
             doubling.forEach(stale -> beginComparison(stale, seeks));

@@ -33,8 +33,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores, for a topic that a reload or recompute has ended, the list of the rows that the topic has written to its tables. The list is kept until the rows of
- * the topic's successor replace those rows. It is stored in the target's table of offsets, so it survives the loss of topics and data folders.
+ * Stores a list of the rows that a topic has written to its tables, when a reload or recompute is about to replace that topic with a new one. The list is kept
+ * until the new topic's rows have replaced the listed rows. It is stored in the target's table of offsets, so it survives the loss of topics and data folders.
  *
  * <p>A list is a series of numbered rows in the table of offsets. Row 0 holds the {@link Header}, and is written last. The other rows hold the hashes of the
  * listed rows, as computed by {@link RowHashes}.

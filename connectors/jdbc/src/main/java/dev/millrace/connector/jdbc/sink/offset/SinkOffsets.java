@@ -230,8 +230,8 @@ public final class SinkOffsets {
     }
 
     /**
-     * Returns the logs of written keys. Returns null unless the sink is configured to delete the rows that earlier topics have left, and the table of offsets
-     * has a column for the logs.
+     * Returns the logs of written keys, with which the sink finds and deletes the rows that earlier topics have left. Returns null if the sink is not
+     * configured to delete those rows, or if the table of offsets lacks a column for the logs.
      */
     public @Nullable KeyLogs keyLogs() {
         TableNotes.Store store = notesStore();
@@ -419,7 +419,10 @@ public final class SinkOffsets {
         return dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
     }
 
-    /** Moves a stored offset in a transaction of its own. If another task has moved it first, nothing changes, and the next write notices that. */
+    /**
+     * Moves a stored offset in a separate transaction. If another task has moved the offset first, this method changes nothing and does not fail. This task's
+     * next write to the partition then notices the other task's move.
+     */
     void replace(TopicPartition partition, StoredOffset from, StoredOffset to) {
         try {
             database.transaction(handle -> move(handle, any -> from, Map.of(partition, to)));

@@ -25,7 +25,7 @@ record StaleOffset(
         OTHER_TOPIC,
         /** The topic has the same id, and has lost its last records, as in a power failure. */
         LOST_RECORDS,
-        /** The topic ends before the stored offset. Its id is unknown, so either of the causes above may apply. */
+        /** The topic ends before the stored offset. Its id is unknown, so the real cause may be {@link #OTHER_TOPIC} or {@link #LOST_RECORDS}. */
         SHORTER_TOPIC,
         OTHER_TABLE
     }

@@ -19,8 +19,8 @@ public final class ForeignChanges {
     private final Predicate<String> hasAllRows;
 
     /**
-     * @param hasAllRows whether a topic's table must keep all rows of its source. Such a table causes all warnings of {@link #check}. Any other table causes
-     * one only if it is dropped, or if it has a key and is emptied
+     * @param hasAllRows whether a topic's table must keep all rows of its source. If so, {@link #check} warns of any change that it detects. If not, it warns
+     *     in just two cases: the table was dropped, or the table has a key and was emptied
      */
     public ForeignChanges(SinkParts parts, DescribedTables described, Predicate<String> hasAllRows) {
         this.parts = parts;
@@ -28,7 +28,10 @@ public final class ForeignChanges {
         this.hasAllRows = hasAllRows;
     }
 
-    /** Warns if a table was dropped, emptied or altered, or has lost rows since the count {@code before}, or if a trigger or rule has left rows out. */
+    /**
+     * Warns if a table was dropped, emptied or altered, or has lost rows since the count {@code before}. Also warns if a trigger or rule of the database has
+     * discarded rows that the sink wrote to the table.
+     */
     void check(TableName table, Set<String> topics, Count before, Count now) {
         boolean isAltered = described.stamps().renew(table);
         if (isAltered) {

@@ -99,7 +99,8 @@ final class FreshnessTable {
                         .set());
         String delete = database.dialect()
                 .delete(own.name(), List.copyOf(own.columns().keySet()).subList(0, 2));
-        // Rows about staging tables are deleted too. Only earlier releases write such rows.
+        // Delete the rows about staging tables, dropped tables and deleted sinks. This release writes no rows about
+        // staging tables, but the freshness table may have some from an earlier release.
         Stream<Row> ofStaging = others.stream().filter(row -> row.table.contains(OwnTables.STAGING_PREFIX));
         Stream.of(ofStaging, ofDroppedTables(others, figures), ofFormerSinks(others, current, figures))
                 .flatMap(rows -> rows)
@@ -115,8 +116,8 @@ final class FreshnessTable {
     }
 
     /**
-     * Returns the rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted if the workers don't know it although it has
-     * read from this Kafka cluster. A sink of another cluster may still be running, so its rows stay.
+     * Returns the freshness rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted if it has read from this Kafka
+     * cluster, but the workers no longer know it. A sink of another cluster is unknown to these workers even while it runs, so its rows stay.
      */
     private Stream<Row> ofFormerSinks(Set<Row> rows, Set<String> current, TargetFigures figures) {
         List<Row> unknown = rows.stream()

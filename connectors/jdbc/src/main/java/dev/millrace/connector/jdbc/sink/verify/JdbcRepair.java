@@ -37,9 +37,9 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes and writes individual rows for a repair, in batches, without changing the stored offsets. It finds the rows to delete by scanning their table. A
- * lookup with WHERE would not do: the rows' values are known only as text, which not every column type can be compared with, and a table without a key has no
- * index.
+ * Deletes and writes individual rows for a repair, in batches, without changing the stored offsets. It finds the rows to delete by scanning their table,
+ * because a lookup with WHERE has two drawbacks. The rows' values are known only as text, and some column types can't be compared with text. And a table
+ * without a key has no index for the lookup.
  *
  * <p>If the sink is configured to only insert, a wrong row is corrected with an UPDATE by the table's primary key. If the table has no primary key, the correct
  * rows are inserted first, and the wrong row is deleted afterwards.
@@ -196,8 +196,8 @@ final class JdbcRepair implements TargetRepair {
                 maker.forget();
                 make(record);
             } else {
-                // This record can't be written, and any of the pending deletes could hit the row that it was to
-                // replace. So cancel all pending deletes.
+                // This record can't be written, so the row that it was to replace must stay. It is unknown which of the
+                // pending deletes is for that row, so cancel them all.
                 removals.clear();
                 refuse(e::reason);
             }

@@ -49,8 +49,8 @@ public final class JdbcTarget implements SinkTarget {
     private record Connected(Database database, ExpectedRows rows) {}
 
     /**
-     * A scan starts over if the sink commits just as the scan begins, since the offsets that belong to the scanned rows are then unknown. After this time, the
-     * scan stops retrying, and reads the rows without knowing their offsets.
+     * How long a scan may keep starting over. A scan starts over if the sink commits just as the scan begins, since the offsets that belong to the scanned rows
+     * are then unknown. Once this time is up, the scan reads the rows without knowing their offsets.
      */
     private static final long RETRY_NS_MAX = 10_000_000_000L;
 

@@ -64,8 +64,8 @@ public final class TableReports {
     }
 
     /**
-     * Returns the tables of these topics, each with all topics that are written to it. Staging tables are left out. If any table name has a schema, the names
-     * without a schema are left out too, since they date from before their tables were created.
+     * Returns the tables of these topics, each with all topics that are written to it. Staging tables are left out. If any table name includes a database
+     * schema, the names without a schema are left out as well. Those names are outdated: they were noted before their tables were created.
      */
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());

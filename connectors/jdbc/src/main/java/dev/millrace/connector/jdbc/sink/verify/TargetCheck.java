@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
+/** Validates the sink's settings. It connects to the database if {@code connection.validate} is true, and changes nothing there. */
 public final class TargetCheck {
 
     private TargetCheck() {}
@@ -38,7 +38,8 @@ public final class TargetCheck {
             config.connection().check(true, database -> {
                 if (config.exactlyOnce() && offsets.schema() == null) {
                     database.run(handle -> requireSchema(handle.getConnection()));
-                    // Fails for a file that is no database, and for a URL that names none.
+                    // The result is not needed. The lookup fails if the URL names no database, or names a file that is
+                    // not a database.
                     database.catalog().find(offsets);
                 }
             });
