@@ -20,7 +20,7 @@ final class FileTurns {
     /** The first turn is at least this long, so that a short copy ends without a pause. */
     private static final long FIRST_TURN_MS_MIN = 5_000;
 
-    /** A turn with more records than this is a bulk load. It does not end when the sink catches up, since a pause would only delay the load. */
+    /** A turn with more records than this counts as a bulk load. Such a turn goes on after the sink has caught up, since a pause would delay the load. */
     private static final long TRAFFIC_RECORDS_MAX = 50_000;
 
     private final long originMs;

@@ -68,8 +68,8 @@ public final class Sink implements TableWriter {
     private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
 
     /**
-     * The time between two runs of {@link #check}. The database may lose commits, as in a failover, and in a partition without new records only that check
-     * notices the loss.
+     * The time between two runs of {@link #check}. The database may lose commits, as in a failover. In a partition without new records, no write would reveal
+     * the loss, so the check has to find it.
      */
     private static final long CHECK_INTERVAL_MS = 5_000;
 
@@ -95,7 +95,10 @@ public final class Sink implements TableWriter {
     private final DescribedTables described;
     private final @Nullable TableReports reports;
 
-    /** The topics whose partition 0 this task has. Only this task reports on their tables, and gives the tables their sources' indexes and constraints. */
+    /**
+     * The topics whose partition 0 is assigned to this task. This task, and no other, reports on the tables of these topics, and adds the indexes and
+     * constraints of the source to those tables.
+     */
     private final Set<String> ownTopics = new HashSet<>();
 
     /**
@@ -119,8 +122,8 @@ public final class Sink implements TableWriter {
         this.offsets = stored;
         this.described = SinkParts.describedTables(config, database, stored);
         Set<String> mirrored = TableSinkContext.of(context).requestWholeTransactions();
-        // The table of a mirrored topic may follow its source to a narrower column type. A history table must not,
-        // since its old versions may not fit that type. So with a history, no topic counts as mirrored.
+        // When a mirror's source narrows a column's type, the sink may narrow the target's column too. A history table
+        // must keep the wider type for its old versions. So a sink that keeps a history treats no topic as mirrored.
         Tables tables =
                 new Tables(database, config.tableRules(), described, config.keepsHistory() ? Set.of() : mirrored);
         this.parts = SinkParts.of(
@@ -175,8 +178,9 @@ public final class Sink implements TableWriter {
                     stored.createTable();
                     stored.alter(offsets);
                     KeyLogs logs = stored.keyLogs();
-                    // The key logs list the rows that each partition has written, so that a reload can delete them.
-                    // Forget the logs, since rows from before a change of offsets must not be deleted automatically.
+                    // The key logs list the rows that each partition has written, so that a reload can delete those
+                    // rows. Forget the logs of the changed partitions, so that a later reload keeps the rows written so
+                    // far.
                     if (logs != null) {
                         logs.forget(log -> offsets.containsKey(log.origin().topicPartition()));
                     }
@@ -393,8 +397,8 @@ public final class Sink implements TableWriter {
         if (failures == 1) {
             LOG.info("The database has failed, and the sink tries again up to max.retries times: {}", reason);
         }
-        // Skip the pause if the first failed call has itself lasted as long as a pause. Such a call has probably waited
-        // for a lock, which another task may have freed by now.
+        // Retry at once if an idle transaction was just ended, or if the first failed call took as long as a pause. A
+        // call that slow has probably waited for a lock, which another task may have freed by now.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
         context.timeout(unlocked || waited ? 1 : config.retryBackoffMs());
         return new RetriableException(reason, database.failed("", failure));
@@ -416,8 +420,8 @@ public final class Sink implements TableWriter {
             partitions.reload();
             return true;
         } catch (JdbiException e) {
-            // The database still fails, so the offsets in memory may be stale. That is safe: if a stored offset
-            // differs, the next batch fails to update it, and the offsets are read again then.
+            // The database still fails, so the offsets in memory may be stale. No record is written twice because of
+            // that: a batch with a stale offset fails to update the stored one, and then reloads the offsets.
             LOG.debug("offsets not reloaded: error={}", database.explain(e));
             return false;
         }

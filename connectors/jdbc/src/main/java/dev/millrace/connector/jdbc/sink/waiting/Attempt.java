@@ -40,7 +40,8 @@ final class Attempt {
         rows.forEach(row -> links.addAll(linksOf(row)));
         Set<Link> unmet = foreignKeys.unmet(links);
         writeHalving(WriteOrder.of(rows, row -> {
-            // An earlier update may still give the deleted row a child, which no query shows yet.
+            // Block a delete while an earlier update waits in a table that the delete may cascade to. That update may
+            // give the deleted row a child, which the queries above can't see yet.
             boolean isEarly = firstUpdateInCascadeOf(row).orElse(Long.MAX_VALUE) < row.offset();
             return linksOf(row).stream()
                     .filter(link -> isEarly || unmet.contains(link))
@@ -50,7 +51,10 @@ final class Attempt {
         deleteTogether();
     }
 
-    /** Returns the conditions for writing a row. While a delete may cascade to a row that waits for an update, it waits for its children like any other. */
+    /**
+     * Returns the conditions for writing a row. As a rule, a delete does not wait for the children that its cascade removes. It does wait for them while an
+     * update waits in a table that the delete may cascade to, since that update may give a child another parent.
+     */
     private List<Link> linksOf(WaitingRow row) {
         return foreignKeys.links(row.row(), firstUpdateInCascadeOf(row).isPresent());
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
 
-    /** The cached keys count as old after this multiple of the time that it took to read them, which may be seconds with thousands of tables. */
+    /** The cached keys count as old after this multiple of the time that it took to read them. With thousands of tables, reading them may take seconds. */
     private static final int KEEPING_FACTOR = 50;
 
     private final Database database;
@@ -125,7 +125,11 @@ public final class ForeignKeys {
         return found;
     }
 
-    /** @param withCascades whether a delete also needs the children gone that its cascade would take */
+    /**
+     * Returns the conditions that foreign keys set for writing a row: an insert or update needs its parents, and a delete needs its children gone.
+     *
+     * @param withCascades whether a delete also gets conditions for the foreign keys that cascade, which would not refuse it
+     */
     List<Link> links(SinkRow row, boolean withCascades) {
         boolean deletes = row.action() == SinkRow.Action.DELETE;
         TableName table = row.target().table();
@@ -151,7 +155,8 @@ public final class ForeignKeys {
                 .values()) {
             for (int from = 0; from < alike.size(); from += LINKS_PER_QUERY) {
                 List<Link> some = alike.subList(from, Math.min(alike.size(), from + LINKS_PER_QUERY));
-                // If the query is refused, as without the right to read, the writes will find the blocked rows.
+                // The database may refuse the query, as when the sink lacks the right to read the table. The conditions
+                // then count as met, and the blocked rows show up when the database refuses to write them.
                 database.unlessRefused(() -> ask(some)).ifPresent(unmet::addAll);
             }
         }

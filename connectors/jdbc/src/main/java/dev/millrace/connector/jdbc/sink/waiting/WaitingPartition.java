@@ -45,8 +45,8 @@ final class WaitingPartition {
     }
 
     /**
-     * Returns the first offset among the waiting updates in the tables that a delete may cascade to; empty if there is none, or if the row is no delete. Such
-     * an update may move a row away from the deleted one, and the cascade must then not take that row.
+     * Returns the lowest offset of a waiting update in a table that a delete may cascade to; empty if there is none, or if the row is not a delete. Such an
+     * update may give a child of the deleted row another parent. The cascade must then not remove that child.
      */
     OptionalLong firstUpdateInCascadeOf(SinkRow delete, ForeignKeys keys) {
         return delete.action() != SinkRow.Action.DELETE
@@ -59,16 +59,19 @@ final class WaitingPartition {
     }
 
     /**
-     * Returns whether a row may have been refused as a duplicate only because waiting has changed the order of writes. There are two cases. A later change of the
-     * same row waits too, and frees a value that a newer record has already given to another row. Or an earlier row still waits, and frees the value that this
-     * row needs.
+     * Returns whether a unique key may have refused a row just because waiting has changed the order of writes. There are two cases:
+     *
+     * <ul>
+     *   <li>A later change of the same row waits too. For example, the row gets the value 1 and later 2, and meanwhile another row has taken the value 1.
+     *   <li>An earlier update or delete in the same table still waits, and may free the value that this row needs.
+     * </ul>
      */
     boolean mayExplainDuplicate(WaitingRow row) {
         return (row.identity != null && changes.getOrDefault(row.identity, 0) > 1)
                 || mayFreeValueIn(row.table(), row.offset());
     }
 
-    /** Returns whether an update or delete of a table waits before an offset, and may still be written. */
+    /** Returns whether a waiting row before an offset may free a unique value in a table. Any update or delete in that table may, unless it is refused. */
     boolean mayFreeValueIn(TableName table, long beforeOffset) {
         return rows.headMap(beforeOffset).values().stream()
                 .anyMatch(row -> !row.inserts() && row.table().equals(table) && row.state != WaitingRow.State.REFUSED);

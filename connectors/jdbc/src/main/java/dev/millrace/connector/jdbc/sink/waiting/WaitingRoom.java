@@ -59,7 +59,10 @@ final class WaitingRoom {
         return partition.bytes > partOf(bytesMax);
     }
 
-    /** Returns the memory for the rows of one partition. There is no limit as long as all partitions together stay within {@code bytesMax}. */
+    /**
+     * Returns one partition's share of the memory for waiting rows, in bytes. The share is unlimited while all partitions together stay within
+     * {@code bytesMax}. Beyond that, the partitions divide half of {@code bytesMax} equally.
+     */
     long partOf(long bytesMax) {
         long bytes = partitions.values().stream().mapToLong(each -> each.bytes).sum();
         return bytes > bytesMax ? bytesMax / (2L * partitions.size()) : Long.MAX_VALUE;

@@ -22,7 +22,7 @@ public final class WaitingRow {
     enum State {
         /** Not tried yet, or waiting behind an earlier change of the same row. */
         QUEUED,
-        /** A foreign key holds it back, or a unique key does while other waiting rows may still resolve that. */
+        /** A foreign key blocks the row. Or a unique key has refused it, but writing other waiting rows may still remove the duplicate. */
         BLOCKED,
         /** The database has refused it for another reason. */
         REFUSED

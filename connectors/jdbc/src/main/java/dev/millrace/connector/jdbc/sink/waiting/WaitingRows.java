@@ -67,7 +67,7 @@ public final class WaitingRows implements AutoCloseable {
         return own.isEmpty();
     }
 
-    /** Notes that the connector gets or writes records, which may bring parents. */
+    /** Notes that the connector has just got or written records. They may be the missing parents, so the waiting rows are worth another attempt. */
     public void noteActivity() {
         room.activeMs = clockMs.getAsLong();
     }
@@ -154,7 +154,10 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns the partitions that have no memory for more waiting rows. A full partition stays full until its rows fit with half the memory limit. */
+    /**
+     * Returns the partitions that have no memory for more waiting rows. Once a partition is full, it is checked against half of the memory limit, so that it
+     * stays full until there is room for many more rows.
+     */
     @SuppressWarnings("MixedMutabilityReturnType")
     public Set<TopicPartition> full() {
         if (own.isEmpty()) {

@@ -59,10 +59,10 @@ final class WriteOrder {
     private WriteOrder() {}
 
     /**
-     * Returns the rows that one transaction can write, and marks the others that a foreign key blocks.
+     * Returns the rows that one transaction can write, in the order for writing them. Of the remaining rows, it marks those that a foreign key blocks.
      *
-     * @param rows in the order of their arrival
-     * @param unmet the conditions of a row that the database's rows don't meet
+     * @param rows the waiting rows, in the order of their arrival
+     * @param unmet returns those conditions of a waiting row that the stored rows don't meet, such as a parent that is missing from its table
      */
     static List<Write> of(List<WaitingRow> rows, Function<WaitingRow, List<Link>> unmet) {
         WriteOrder order = new WriteOrder();
@@ -108,7 +108,9 @@ final class WriteOrder {
         edge.parent().serves.add(edge);
     }
 
-    /** Maps the values that a foreign key refers to, each to the first waiting row that has them. */
+    /**
+     * Returns the waiting rows of a foreign key's parent table, without deletes, by their values in the referred columns. Of equal values, the first row wins.
+     */
     private Map<Key, Node> parents(ForeignKey key) {
         return parents.computeIfAbsent(key, absent -> {
             Map<Key, Node> found = new HashMap<>();

@@ -43,8 +43,8 @@ final class AlteredSources {
         String causeToArchive;
 
         /**
-         * By partition, the offset at which the topic's previous change begins. A record before that offset is older than both changes, even if it has the same
-         * schema as this change, as when a type goes from A to B and back to A.
+         * By partition, the offset at which the topic's previous change begins. A record before that offset does not belong to this change, even if it has the
+         * same schema. For example, when a type goes from A to B and back to A, the records from before B have the schema of the last change.
          */
         final Map<Integer, Long> earlierStarts = new HashMap<>();
 
@@ -52,8 +52,9 @@ final class AlteredSources {
         final Map<Integer, Long> starts = new HashMap<>();
 
         /**
-         * The partitions in which the step has skipped the last record of some key. Each of them must also have a record that shows this change. Otherwise the
-         * partition's rows were not sent again, and the skipped record may have been the latest version of its row.
+         * The partitions in which the step has skipped the last record of some key, expecting the mirror to send that row again.
+         * {@link AlteredSources#areComplete} requires each of these partitions to be in {@link #starts}. Otherwise the rows were not sent again, and the
+         * skipped record may have been the latest version of its row.
          */
         final Set<Integer> awaited = new HashSet<>();
 
@@ -138,8 +139,9 @@ final class AlteredSources {
     }
 
     /**
-     * Renames a table at once, for the first record of its topic that asks for a new name. If a second record of the step asks for a renaming too, the rows
-     * from the later of the two records on go to a staging table. Returns false if that is not possible.
+     * Handles a record that asks for a new name for its table. The step's first such record of a topic renames the table at once. A second one begins a staging
+     * table, which gets the rows starting with the later of the two records. Returns false if that is not possible, as when the two records are in different
+     * partitions.
      */
     private boolean rename(AlterationException alteration, SinkRecord record) {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
@@ -154,7 +156,7 @@ final class AlteredSources {
     }
 
     /**
-     * Begins a staging table for the rows from the record {@code first} on. Returns false if a staging table can't replace the record's table.
+     * Begins a staging table for the rows of {@code first} and the records after it. Returns false if a staging table can't replace the record's table.
      *
      * @param causeToArchive the reason to keep a copy of the table's former rows; null if no copy is needed, because the new rows have all the former values or
      *     because no reader has seen the former rows
@@ -165,7 +167,7 @@ final class AlteredSources {
         if (earlier == null || replaced == null) {
             replaced = replaceable(first);
         } else if (earlier.first.equals(first)) {
-            return false; // The staging table was made for this very record.
+            return false; // This record has begun the staging table, so another one would not fit it either.
         } else {
             stagingTables.settle(replaced.name()::equals);
         }
@@ -232,7 +234,10 @@ final class AlteredSources {
                 || (showsChange && change.newKey != null);
     }
 
-    /** Notes that the step's last record for some key has made no row. See {@link Change#awaited}. A delete counts only if the source has a new key. */
+    /**
+     * Notes that the step has written no row for the last record of some key, by adding the record's partition to {@link Change#awaited}. A delete is ignored
+     * here, unless the change gives the source table a new key.
+     */
     void onUnwritten(SinkRecord record) {
         Change change = changes.get(record.originalTopic());
         if (change != null && (change.newKey != null || !KeylessRows.isDelete(record))) {
@@ -241,9 +246,13 @@ final class AlteredSources {
     }
 
     /**
-     * Returns whether the step has written all rows of the changed tables again. The result is false if a partition with skipped rows never shows the change,
-     * as when compaction has removed the change's first records. It is also false if a staging table with an unchanged key lacks more of the former rows than
-     * the step has deleted, as when other writers have added rows to the table.
+     * Returns whether the step has written all rows of the changed tables again. The result is false in two cases:
+     *
+     * <ul>
+     *   <li>A partition with skipped rows has no record that shows the change, as when compaction has removed the change's first records.
+     *   <li>The key is unchanged, and a staging table lacks more of the former rows than the step's deletes explain. For example, 5 rows are missing but the
+     *       step has 2 deletes, because other writers had added 3 rows to the table.
+     * </ul>
      */
     boolean areComplete() {
         return changes.values().stream()

@@ -35,7 +35,7 @@ public final class BadRecords {
     /** The reported records of an unfinished batch. They are compared by identity, since workers redeliver the same objects. */
     private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The refused records that an unfinished step leaves out. They are kept by offset, since each attempt converts them to new objects. */
+    /** The refused records that an unfinished step leaves out. They are identified by offset, since the worker creates new record objects for each attempt. */
     private OffsetSet leftOut = new OffsetSet();
 
     public BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
@@ -49,8 +49,8 @@ public final class BadRecords {
     }
 
     /**
-     * Reports a bad record. If the worker tolerates no errors, the report would fail the task. In that case, if a later record from a mirror can still replace
-     * the bad one, the task retries instead, so that the user can correct the row in its source.
+     * Handles a bad record. If the worker tolerates errors, the record becomes a dead letter. Otherwise the task fails, unless a later record from a mirror can
+     * still replace the bad one. In that case the task retries, so that the user can correct the row in its source.
      *
      * @throws RetriableException while a mirror's row waits for its correction
      */

@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one batch that the worker has delivered without a step. The batch becomes one step, that is one transaction, if the database accepts all its rows.
- * Otherwise it becomes a series of smaller steps.
+ * Writes one batch that is not part of a step of the worker. The batch becomes one step (one transaction) if the database accepts all its rows. Otherwise it
+ * becomes a series of smaller steps.
  *
  * <ul>
- *   <li>Unless rows are waiting, a batch with a source's transactions goes to {@link StepAttempts} first, which finds bad rows without a partial commit.
+ *   <li>A batch with changes from a mirror, or with a query's deletes, should be committed as a whole. So it goes to {@link StepAttempts} first, which finds
+ *       bad rows without committing a part of the batch. This is skipped while the task has waiting rows.
  *   <li>If the database refuses a row, the step is halved again and again until that row is alone. The row's record is then a bad record.
  *   <li>If a foreign key refuses a row, the rows of that step join the {@link WaitingRows}, and are tried again later.
  *   <li>If a record needs its table altered, the step ends before that record.
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BatchSteps {
 
-    /** Ends an attempt when only the first rows of a step have joined the waiting rows, because the memory for waiting rows may not hold the others. */
+    /** Ends an attempt when a step's rows must wait, but exceed the memory for waiting rows. The first rows have joined the waiting rows, the rest have not. */
     private static final class CrowdedException extends RuntimeException {
         private CrowdedException() {
             super("many rows wait", null, false, false);
@@ -67,10 +68,11 @@ final class BatchSteps {
     }
 
     /**
-     * Returns when all records are committed, waiting, or set aside.
+     * Writes a batch, and returns when all its records are committed, waiting, or set aside.
      *
      * @throws JdbiException when the database has failed; some records may have been written
-     * @throws ConnectException for a record that can't be written. The records before it are written, unless the batch has a source's transactions
+     * @throws ConnectException for a record that can't be written. The records before it are written, unless the batch should be committed as a whole, as the
+     *     class comment describes
      */
     void write(List<SinkRecord> batch) {
         int moved = 0;
@@ -208,7 +210,12 @@ final class BatchSteps {
         return refusal;
     }
 
-    /** @param laterKeys the tables and keys of this step's earlier rows that must wait. This method adds the item's */
+    /**
+     * Returns whether an item's row must join the waiting rows instead of being written now.
+     *
+     * @param laterKeys the table and key of each earlier row of this step that must wait. This method adds the item's table and key if its row must wait behind
+     *     a waiting row
+     */
     private boolean mustWait(Item item, boolean allWait, Set<List<@Nullable Object>> laterKeys) {
         SinkRow row = item.row();
         if (row == null || allWait || waiting.isEmpty()) {

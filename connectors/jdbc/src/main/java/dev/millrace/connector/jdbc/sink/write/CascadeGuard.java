@@ -41,9 +41,10 @@ final class CascadeGuard {
     }
 
     /**
-     * Makes the task show a problem and retry if a delete would cascade to child rows, and rows are also written to its table or to a child table. This is for
-     * tables that the sink does not upsert by a key of the source. There, an update arrives as a delete and an insert, so the delete may be half of an update
-     * that must keep the children.
+     * Blocks a delete that may be the first half of an update, and would cascade to child rows. The task then shows a problem and retries.
+     *
+     * <p>Call it for tables that the sink does not upsert by a key of the source. In those tables, an update arrives as a delete and an insert, and the
+     * children must survive it. A delete is taken for half of an update if its table or a child table gets new rows together with the delete.
      *
      * @param isWritten whether a table gets rows together with this delete
      */
@@ -67,8 +68,9 @@ final class CascadeGuard {
     }
 
     /**
-     * Warns at a table's first delete from a plain topic, if it may cascade to a table of this sink. Such records come in no order across partitions, and the
-     * database refuses no cascading delete, so the sink can't tell whether the delete is early.
+     * Handles a delete that comes from neither a mirror nor a query. At a table's first such delete, it warns if the delete may cascade to a table that this
+     * sink writes. The cascade could remove a child row that a record in another partition is about to give a new parent. The sink can't detect that case,
+     * since the partitions have no common order, and the database does not refuse a cascading delete.
      */
     void onPlainDelete(TableName table) {
         if (!withPlainDeletes.contains(table)) {

@@ -28,7 +28,7 @@ public record CascadingKeys(Database database, List<ForeignKey> keys) {
                         .toList());
     }
 
-    /** Returns a copy of the target that also has the columns that these foreign keys refer to. */
+    /** Returns a copy of the target, extended by those columns of its table that these foreign keys refer to. */
     public Target widen(Target target) {
         Stream<TableColumn> referred = target.definition().columns().values().stream()
                 .filter(column ->
@@ -39,7 +39,9 @@ public record CascadingKeys(Database database, List<ForeignKey> keys) {
                 target.keys());
     }
 
-    /** Returns a table that has a child of this row, if any. The row must have the columns of {@link #widen}. */
+    /**
+     * Returns a table that has a child of this row, if any. The row must have the columns that the foreign keys refer to; {@link #widen} adds them to a target.
+     */
     public Optional<TableName> childOf(SinkRow row) {
         return keys.stream()
                 .filter(key -> refersTo(key, row))

@@ -32,8 +32,8 @@ final class DeclaredKeys {
     }
 
     /**
-     * Returns the rows without the changes that a later upsert of the same declared key overwrites. So a delete and an insert of one key become a single
-     * upsert. If the delete ran, it could cascade to child rows, and the row would lose the values in columns that the query does not fill.
+     * Returns the rows, leaving out each change that is followed by an upsert of the same declared key. So a delete and an insert of one key become a single
+     * upsert. Running the delete would do harm: it could cascade to child rows, and the row would lose the values in columns that the query does not fill.
      */
     List<SinkRow> mergeUpdates(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         Map<TableName, Map<@Nullable Key, List<SinkRow>>> changes = new HashMap<>();

@@ -19,7 +19,8 @@ public record ForeignValues(Database database, TableName table) {
 
     /**
      * Matches a column default that is a literal, such as {@code 0} or {@code 'a'::text}. A stored value that differs from a literal default counts as another
-     * writer's data. Values can't be compared with any other default, such as the current time, so such a column counts as having no data of others.
+     * writer's data. A computed default, such as the current time, gives no fixed value to compare with. So a column with a computed default is assumed to have
+     * no data of other writers.
      */
     private static final Pattern CONSTANT =
             Pattern.compile("(?i)(-?[\\d.]+|true|false|null|[\\w &]*('[^']*')+)(::[\\w .,\"()\\[\\]]+)?");

@@ -13,8 +13,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 final class HeldStep implements SinkStep {
 
     /**
-     * The most restarts before the step is split into smaller ones. Each attempt writes the whole batch again, and may find only one more bad version of a row,
-     * so restarts without a limit could take very long.
+     * The most restarts before the step is split into smaller ones. If a row has many bad versions in the batch, each attempt may find just one of them. Each
+     * attempt also writes the whole batch again, so restarts without a limit could take very long.
      */
     private static final int RESTARTS_MAX = 10;
 

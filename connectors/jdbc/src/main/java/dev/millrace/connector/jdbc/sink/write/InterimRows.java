@@ -125,7 +125,10 @@ final class InterimRows {
                         key.child().equals(target.table()) && key.childColumns().contains(column.name()));
     }
 
-    /** Returns whether a column may get a temporary value. The final row must overwrite or delete it, and no foreign key may refer to the column. */
+    /**
+     * Returns whether a column may get a temporary value. The row's final change must remove that value, by overwriting the column or by deleting the row. Key
+     * columns, generated columns, and columns that a foreign key refers to must keep their values.
+     */
     private boolean mayChange(SinkRow row, TableColumn column) {
         int index = row.target().indexOf(column.name());
         boolean isReferredTo = keys.to(row.target().table())
@@ -144,8 +147,8 @@ final class InterimRows {
         long number = ++unusedValues;
         if (type.kind() == ColumnType.Kind.WHOLE_NUMBER) {
             long max = Long.MAX_VALUE >> Math.max(0, Long.SIZE - type.size());
-            // A column with a default or in the primary key may be an auto-increment column, whose counter a high
-            // number would advance. So such a column gets a negative number, and any other column a high one.
+            // A column with a default or in the primary key may be an auto-increment column. A high number would
+            // advance its counter, so it gets a negative number. Any other column gets a high number.
             return column.hasDefault() || column.primaryKey() ? number - max / 2 : max - number;
         }
         // The unused timestamps begin just after the start of 1970, since MySQL's TIMESTAMP has no earlier values.

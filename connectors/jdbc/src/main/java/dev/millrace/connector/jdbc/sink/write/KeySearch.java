@@ -67,8 +67,8 @@ final class KeySearch {
     }
 
     /**
-     * Deletes a stored row that has all values of this row, and returns whether it did. In a table without a key, it deletes only one of several equal rows,
-     * and none unless the table has more of them than {@link SinkRow#equalRows}.
+     * Deletes a stored row that has all values of this row, and returns whether it did. A table without a key may have several equal rows, of which this method
+     * deletes at most one. It deletes none if that would leave fewer of them than {@link SinkRow#equalRows}, the number that must remain.
      */
     static boolean deleteByValues(ValueStatements statements, SinkRow row) throws SQLException {
         var search = new KeySearch(statements, row.target());

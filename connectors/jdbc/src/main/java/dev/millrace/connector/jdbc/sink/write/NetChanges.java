@@ -22,9 +22,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces the changes that one transaction writes for a mirror or a query to the last change of each key, and puts them in an order that foreign keys allow.
- * That is safe, since no reader sees the states within a transaction. It is also faster: a table needs only one statement for its deletes and one for its
- * upserts, however often the two alternate in the topic.
+ * Reduces a transaction's changes from a mirror or a query to the last change of each key, and puts them in an order that foreign keys allow. Readers can't
+ * miss the dropped versions of a row, since they don't see the states within a transaction. The reduction saves statements: a table needs one for its deletes
+ * and one for its upserts, however often the two alternate in the topic.
  */
 final class NetChanges {
 
@@ -52,7 +52,7 @@ final class NetChanges {
         foreignKeys.forget();
     }
 
-    /** Returns whether a cascading delete comes before a write. The cascade could remove children that the write is meant to keep or to move. */
+    /** Returns whether a delete that may cascade comes before an insert or update. The cascade could remove child rows that the later row keeps or moves. */
     boolean cascadesBeforeWrite(List<SinkRow> rows) {
         return rows.stream()
                 .dropWhile(row ->
@@ -111,9 +111,11 @@ final class NetChanges {
     }
 
     /**
-     * Adds the changes of a table that foreign keys refer to. Its writes go to {@code net}. Its deletes go to {@code lateDeletes}, which run after the rows of
-     * all tables, since an earlier delete could cascade to children that are about to get another parent. If a write of the same key follows a delete, the
-     * delete is dropped, unless that write is an insert or the row has no key: then the delete keeps its place.
+     * Adds the changes of a parent table to two lists. Its inserts and updates go to {@code net}. As a rule, its deletes go to {@code lateDeletes}, which run
+     * after the rows of all tables. An earlier delete could cascade to children that are about to get another parent.
+     *
+     * <p>A delete must not run last if a later row writes the same key again. If that later row is an insert, or the rows have no key, the delete goes to
+     * {@code net} in its original place. Otherwise the delete is dropped, since the later row overwrites the stored one.
      */
     private static void addOfParent(List<SinkRow> changes, List<SinkRow> net, List<SinkRow> lateDeletes) {
         List<String> identity = changes.get(0).target().identity();

@@ -44,8 +44,8 @@ final class OrderedStep {
     private static final int NO_RANK = Integer.MAX_VALUE;
 
     /**
-     * After this many consecutive rounds without progress, the next rank begins despite refused rows. If there is no next rank, those rows get a final try. One
-     * such round is not enough, since a row may be refused twice before interim rows have made room for it.
+     * After this many consecutive rounds without progress, the next rank begins despite refused rows. If there is no next rank, those rows get a final try. The
+     * limit is more than 1, since a row may be refused twice before interim rows have made room for it.
      */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
@@ -79,7 +79,7 @@ final class OrderedStep {
     private final SinkParts parts;
     private final InterimRows interim;
 
-    /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
+    /** Whether a record replaces all earlier records with the same key. If it does not, the rows of each table are written in their original order. */
     private final boolean replacesByKey;
 
     /**
@@ -122,8 +122,8 @@ final class OrderedStep {
         this.parts = parts;
         this.interim = new InterimRows(parts.database().catalog(), parts.foreignKeys());
         this.replacesByKey = parts.config().rowRules().replacesByKey();
-        // In a step that does not end at a position, the table must get the last good version of each row. This attempt
-        // may skip that version in favor of a later one that proves bad, and must then start over.
+        // This attempt skips superseded versions of a row, and the version that it keeps may prove bad. If the step
+        // does not end at a position, the table must then get the last good version, so the attempt must start over.
         this.needsAllRows = !owner.isAtPosition();
         parts.net().forget();
     }
@@ -148,9 +148,11 @@ final class OrderedStep {
     }
 
     /**
-     * Handles a record that needs its table altered, and always throws. If the step ends at a position, and the table can be adapted within it, the records are
-     * then converted again. Otherwise the step is split. The position matters because a source sends all rows again after such a change, and only a step that
-     * ends at a position is sure to have them all.
+     * Handles a record that needs its table altered, and always throws. If the step ends at a position, and the table can be adapted within the step, the
+     * exception has the records converted again. Otherwise the exception splits the step.
+     *
+     * <p>A source sends all rows of a table again after such a change. Adapting the table within the step needs all those rows, and a step that does not end at
+     * a position may lack some.
      */
     private void follow(SinkRecord record, AlterationException alteration) {
         boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(record, alteration);
@@ -368,8 +370,8 @@ final class OrderedStep {
                 ? null
                 : attempt(bySpelling(changes.stream().map(Change::row).toList()));
         if (refusal == null) {
-            // These upserts are written, but write them again in a later round. Their table has deletes still to come,
-            // and one of those may remove the same row, if it has another record key but the same key in the table.
+            // Repeat these successful upserts in a later round if their table has deletes still to come. Two record
+            // keys may map to one key in the table, so a delete with another record key could remove an upserted row.
             changes.stream()
                     .filter(change -> change.row.action() == SinkRow.Action.UPSERT
                             && before.parentsWithDeletes.contains(
@@ -412,8 +414,9 @@ final class OrderedStep {
             return false;
         }
         if (!owner.isAtPosition() && (refusal.byForeignKey() || !replacesByKey || futileRounds >= FUTILE_ROUNDS_MAX)) {
-            // Split the step. A missing parent may come in a later batch, and rows can wait for it only in a split
-            // step. A duplicate may go away too, since the smaller steps write the rows in the source's order.
+            // Split the step, which helps with both kinds of refusal. The rows of a split step can wait for a parent
+            // that comes in a later batch. And the smaller steps write the rows in the source's order, in which a
+            // unique value may be free before another row takes it.
             if (!refusal.byForeignKey()) {
                 parts.rows().suspendConstraints(row, refusal);
             }
@@ -465,9 +468,9 @@ final class OrderedStep {
     }
 
     /**
-     * Returns whether a row with a missing parent makes the whole step retry without limit, until the user corrects the source or the table. That is so if the
-     * worker tolerates no bad records, and the parent can't come from elsewhere: all of the task's topics have positions, and this sink writes all tables that
-     * foreign keys link to the step's tables.
+     * Returns whether the whole step should retry without limit when a row's parent is missing, until the user corrects the source or the table. That is so if
+     * the worker tolerates no bad records, and the parent can't come from elsewhere. The parent can't come from elsewhere if all of the task's topics have
+     * positions, and this sink writes all parent and child tables of the step's tables.
      */
     boolean awaitsParents() {
         boolean writesAllTables = tables.stream()
@@ -478,8 +481,9 @@ final class OrderedStep {
     }
 
     /**
-     * Returns whether one more round without progress reaches {@link #FUTILE_ROUNDS_MAX}. Interim rows then change every column that they may, not only those
-     * of unique indexes, since the catalog does not name the columns of an index on an expression such as {@code lower(mail)}.
+     * Returns whether one more round without progress reaches {@link #FUTILE_ROUNDS_MAX}. In earlier rounds, interim rows change the columns of unique indexes.
+     * In this last try, they change all columns that may get a temporary value. The reason is that the catalog does not name the columns of an index on an
+     * expression, such as {@code lower(mail)}.
      */
     private boolean isLastTry() {
         return futileRounds == FUTILE_ROUNDS_MAX - 1;

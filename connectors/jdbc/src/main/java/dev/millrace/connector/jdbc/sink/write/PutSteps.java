@@ -18,8 +18,8 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the batches that the worker delivers without a step, and groups them into steps, that is transactions, of its own. On Kafka's worker, these are all
- * batches. On Millrace's worker, they are the batches of topics without positions, and those of a step that was split.
+ * Writes the batches that are not part of a step of the worker, and groups them into steps (transactions) of its own. Kafka's worker has no steps, so all its
+ * batches come here. Millrace's worker delivers such batches for topics without positions, and after a step was split.
  *
  * <p>Under load, several batches make one step, and the next step is gathered while the database commits the previous one. If such a step fails, this class
  * keeps its batches and the later ones. {@link #finish} then writes them one by one, through {@link BatchSteps}. Until {@link #finish} has returned, no other
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PutSteps {
 
-    /** Two batches of at least this size in a row count as load, and begin a step of several batches. */
+    /** The task is under load once two consecutive batches have at least this many records each. It then gathers several batches into one step. */
     public static final int LOAD_RECORDS = 250;
 
     /** The longest time for gathering the batches of one step. It is long enough to fill a step even for a task that shares its CPU core with other tasks. */
@@ -51,9 +51,13 @@ public final class PutSteps {
         this.attempts = attempts;
     }
 
-    /** Adds a batch to the gathered step, if there is load and the batch allows it. After false, the caller must call {@link #finish} and {@link #write}. */
+    /**
+     * Adds a batch to the step that is being gathered, and returns whether it did. It declines if the task is not under load, if a gathered step has failed, or
+     * if {@link #bufferOf} returns null for the batch. The caller must then call {@link #finish}, and pass the batch to {@link #write}.
+     */
     public boolean gather(List<SinkRecord> batch) {
-        // A small batch between large ones is only the rest of a fetch, and does not end the load.
+        // Gathering begins after two large batches, and ends after two small ones. A single small batch is usually the
+        // remainder of one fetch from the broker, so it does not show that the load has ended.
         int size = batches.isEmpty() ? Math.min(lastSize, batch.size()) : Math.max(lastSize, batch.size());
         lastSize = batch.size();
         WriteBuffer rows = hasFailed || batch.isEmpty() || size < LOAD_RECORDS ? null : bufferOf(batch);

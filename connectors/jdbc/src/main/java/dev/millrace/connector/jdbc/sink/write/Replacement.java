@@ -47,7 +47,7 @@ public final class Replacement {
 
     private Map<String, RowsToReplace.Header> toReplace = Map.of();
 
-    /** The topics of which the present step has had rows, and the topics whose old rows share a table with those rows. */
+    /** The topics whose first new row the present step has met. A topic also counts as seen once another topic has a new row for a table with its old rows. */
     private final Set<String> seen = new HashSet<>();
 
     /** The topics whose old rows this step deletes. Such a topic is also in {@link #undeleted} until the present attempt has deleted its old rows. */
@@ -56,8 +56,9 @@ public final class Replacement {
     private final Set<String> undeleted = new HashSet<>();
 
     /**
-     * The number of rows in each table that has only rows to replace, by topic and table. Each is counted once, before the step widens any column:
-     * {@link RowsToReplace#countIfAll} recognizes old rows by the hashes of their values, and a wider type would change those.
+     * By topic and table, the table's number of rows if all of them are to be replaced; empty if the table has other rows too. The rows are counted once,
+     * before the step widens any column. A later count could be wrong, since {@link RowsToReplace#countIfAll} recognizes old rows by the hashes of their
+     * values, and a wider type would change the hashes.
      */
     private final Map<List<Object>, OptionalLong> counts = new HashMap<>();
 
@@ -95,7 +96,10 @@ public final class Replacement {
         }
     }
 
-    /** Asks the worker for a single step with the first records of each topic that has rows to replace. If the worker declines, deletes the old rows now. */
+    /**
+     * Tells the worker which topics have rows to replace, so that it delivers the first new records of such a topic within one step. If the worker can't do
+     * that, this method deletes the old rows at once.
+     */
     public void prepare(TableSinkContext worker) {
         Set<String> topics = reload();
         if (!worker.replace(topics)) {
@@ -107,7 +111,7 @@ public final class Replacement {
         return toReplace.containsKey(topic);
     }
 
-    /** Returns whether the present step replaces old rows or follows a source's change, besides writing its records. */
+    /** Returns whether the present step does more than write its records: it replaces old rows, or adapts a table to a change of the table's source. */
     public boolean isActive() {
         return !due.isEmpty() || altered.isActive();
     }
@@ -235,8 +239,8 @@ public final class Replacement {
     }
 
     /**
-     * Deletes the old rows that are marked for deletion, for the topics that have had new rows in this step. At the end of the step, it also deletes the marked
-     * rows of the topics that have had none.
+     * Deletes the old rows of the topics in {@link #undeleted}. Before the end of the step, it handles just the topics in {@link #seen}, whose new rows are
+     * about to be written. At the end of the step, it handles the remaining topics.
      */
     void deleteDue(LongTransaction transaction, boolean isEndOfStep) {
         for (String topic : undeleted.isEmpty() ? List.<String>of() : List.copyOf(undeleted)) {

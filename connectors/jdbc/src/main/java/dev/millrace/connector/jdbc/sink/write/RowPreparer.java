@@ -228,22 +228,23 @@ public final class RowPreparer {
     }
 
     /**
-     * Returns whether a record is a delete that may be dropped without an error if its values don't fit the table. That holds for the deletes of a mirror or a
-     * query. They only delete rows that they have sent before, and a row with these values can't have got into the table, so there is nothing to delete.
+     * Returns whether a record is a delete from a mirror or a query. If the values of such a delete don't fit the table, the sink drops it without an error.
+     * The delete refers to a row that was sent earlier with the same values. That row can't have fitted the table either, so there is nothing to delete.
      */
     private boolean isDeleteOfSource(SinkRecord record, boolean isAtPosition) {
         return (isAtPosition || tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
     }
 
     /**
-     * Returns whether a refused row is a bad record. First it tries to make the table take the row: by allowing null, widening, or dropping a constraint.
+     * Returns whether the record of a refused row is a bad record. It is, unless it is a delete that {@link #isDeleteOfSource} lets the sink drop. Before it
+     * decides, this method tries to make the table accept the row: by making a column nullable, widening a column, or dropping a constraint.
      *
-     * @throws TablesChangedException after such a change
+     * @throws TablesChangedException if a table has changed, so that the row is tried again
      */
     boolean isBad(SinkRecord record, SinkRow row, Refusal refusal) {
         checkTables();
-        // Make a NOT NULL column nullable only for a record with a schema, which shows that the field is gone or
-        // optional. In a record without a schema, the missing value may just be a mistake.
+        // Make a NOT NULL column nullable if the record has a schema, since the schema shows that the field is gone or
+        // optional. Keep the constraint for a record without a schema, whose missing value may be a mistake.
         if (refusal.kind() == FailureKind.NULL
                 && record.value() instanceof Struct
                 && tables.alterations().allowNulls(row)) {

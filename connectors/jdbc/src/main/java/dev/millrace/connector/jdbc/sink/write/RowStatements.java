@@ -34,8 +34,8 @@ final class RowStatements {
         }
 
         /**
-         * Returns the error for a record that lacks the value of one column, when the table does not have the record's row yet. Such a record can only update a
-         * stored row, which keeps its value in that column.
+         * Returns the error for a record in which the source has left out one column's value, and whose row is not in the table. Such a record can update a
+         * stored row, which keeps its value in that column. It can't insert a row, since the value is unknown.
          */
         private static RefusedRowException missing(SinkRow row) {
             return new RefusedRowException("column '" + row.unavailable() + "' of table "
@@ -65,8 +65,8 @@ final class RowStatements {
     private volatile boolean isNetted;
 
     /**
-     * The long transaction in which the last rows were sent; null if there was none, or after a failure. While rows go on in the same transaction, it still
-     * locks their tables, so the bulk writer need not read the tables' definitions again.
+     * The transaction of several requests in which the last rows were sent; null if there was none, or after a failure. That transaction holds locks that keep
+     * others from altering its tables. So while further rows go to the same transaction, the bulk writer need not read the tables' definitions again.
      */
     private volatile @Nullable LongTransaction continued;
 
@@ -178,8 +178,8 @@ final class RowStatements {
     }
 
     /**
-     * Deletes rows by all their values, and returns whether each was found. The list has a single row unless the bulk writer is a {@link BulkWriter.Keyless},
-     * which takes many deletes, and the inserts between them, at once.
+     * Deletes rows by all their values, and returns whether all of them were found. As a rule, the list has a single delete. For a table without a key, a
+     * {@link BulkWriter.Keyless} gets a longer list, with many deletes and the inserts between them.
      */
     private boolean deleteByValues(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
@@ -207,8 +207,8 @@ final class RowStatements {
     }
 
     /**
-     * Updates or deletes rows that the sink can't address by a unique key, by searching for their key's values. Returns the upserts that have found no row,
-     * turned into inserts for the caller to send.
+     * Updates or deletes rows for which {@link SinkRow#isSearched} holds, finding them with a WHERE clause on their key columns. Returns the upserts that have
+     * found no row, turned into inserts for the caller to send.
      */
     private List<SinkRow> search(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);

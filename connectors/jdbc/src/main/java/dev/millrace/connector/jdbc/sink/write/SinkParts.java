@@ -95,7 +95,8 @@ public record SinkParts(
 
     /**
      * Handles a single row that the database has refused. If the table can be changed to fit the row, it changes the table and throws, so that the row is tried
-     * again. Otherwise it passes the record to {@link BadRecords}, unless the record is a mirror's or query's delete whose values don't fit the table.
+     * again. Otherwise it passes the record to {@link BadRecords}. A delete from a mirror or a query is dropped instead if its values don't fit the table,
+     * since the table can't have such a row.
      */
     void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
         if (rows.isBad(record, row, refusal)) {

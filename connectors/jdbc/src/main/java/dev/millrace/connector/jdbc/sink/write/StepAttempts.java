@@ -30,7 +30,10 @@ public final class StepAttempts {
 
     /**
      * The most restarts of a step before the task pauses and shows that it is retrying. A step restarts, for example, when a table changes or a row is set
-     * aside. Restarts for a source's new key or type don't count. They recur after each pause, so counting them could keep a step from ever ending.
+     * aside.
+     *
+     * <p>Restarts that adapt a table to a source's new key or type don't count. The step repeats those restarts after each pause, so a step with more of them
+     * than this limit would pause again and again, and not end.
      */
     private static final int RESTARTS_MAX = 20;
 
@@ -52,8 +55,8 @@ public final class StepAttempts {
     private boolean hasAlteredNewTable;
 
     /**
-     * Whether an attempt was given up without a split, and its records are still uncommitted. If the worker delivers them again in a new step, streaming would
-     * fail in the same way, so that step goes straight to an {@link OrderedStep}.
+     * Whether the next step must skip the streaming attempt, and go straight to an {@link OrderedStep}. It is set when an attempt is given up, and cleared when
+     * the step is committed or split. Until then, the worker may deliver the same records in a new step, and streaming them would fail in the same way.
      */
     private boolean needsOrder;
 
@@ -139,8 +142,8 @@ public final class StepAttempts {
     }
 
     /**
-     * Lets a step that may be a first load create its tables within its transaction, if the database has transactional DDL, so that readers don't see them
-     * empty. This works for at most {@link NewTables#COUNT_MAX} tables, and not while rows are being replaced.
+     * Lets a step that may be a first load create its tables within its transaction, so that readers don't see the new tables while they are empty. This needs
+     * a database with transactional DDL, and a step that is not replacing rows. A step creates at most {@link NewTables#COUNT_MAX} tables in this way.
      */
     private void beforeFirstRows(SinkStep current, List<SinkRecord> batch) {
         long newPartitions = batch.stream()
@@ -189,8 +192,8 @@ public final class StepAttempts {
     }
 
     /**
-     * Returns the records of a batch that are not written yet. Gives the attempt up if one of their partitions has waiting rows or a stale offset. The records
-     * themselves may reveal that a stored offset is stale, because it belongs to an earlier topic of the same name.
+     * Returns the records of a batch that are not written yet. Gives the attempt up if one of the batch's partitions has waiting rows or a stale stored offset.
+     * It checks again after it has left records out, since those records may reveal that a stored offset belongs to an earlier topic of the same name.
      */
     List<SinkRecord> fresh(List<SinkRecord> batch) {
         if (!parts.partitions().areRegular(batch)) {
@@ -205,8 +208,11 @@ public final class StepAttempts {
     }
 
     /**
-     * Buffers a batch of an ordered attempt, and writes the buffer when the memory is full or the batch is the last of its pass. Returns whether all rows of
-     * the step are sent. Only the memory limits the buffer, since the worker need not deliver the records again if the whole step fits into one buffer.
+     * Buffers a batch for an {@link OrderedStep}, and returns whether all rows of the step are sent. The buffer is written when the memory is full, or when the
+     * worker has delivered the last batch of a pass over the step's records.
+     *
+     * <p>The usual limit on a buffer's number of rows does not apply here. If the whole step fits into one buffer, the worker need not deliver the records
+     * again for each round.
      */
     private boolean order(OrderedStep attempt, SinkStep current, List<SinkRecord> batch) {
         writer.add(WriteBuffer.of(attempt.itemsOf(batch)));

@@ -26,7 +26,7 @@ public final class StepWriter {
      */
     private static final int BUFFERS_PER_MEMORY = 3;
 
-    /** The memory of the write buffers of all tasks in this worker. Beyond the limit, each task sends its rows at once. */
+    /** The bytes in the write buffers of all tasks in this worker. While they reach {@link #heldBytesMax}, tasks send their rows instead of gathering more. */
     private static final AtomicLong HELD_BYTES = new AtomicLong();
 
     private final SinkParts parts;
@@ -176,10 +176,10 @@ public final class StepWriter {
     }
 
     /**
-     * Commits a whole step in one request, and returns null unless the database refuses a row.
+     * Commits a whole step in one request. Returns the refusal if the database refuses a row; else null.
      *
-     * @param rows the rows of the buffer that are written now, in their order
-     * @param defers whether deferrable keys are checked at the end
+     * @param rows the rows to write, in their order. The buffer {@code all} may have further rows, such as those that must wait for a parent
+     * @param defers whether deferrable keys are checked at the end of the transaction
      */
     @Nullable
     Refusal commit(Partitions.Move move, WriteBuffer all, List<SinkRow> rows, boolean defers) {

@@ -70,9 +70,9 @@ public final class Transactions {
     /**
      * Writes rows in one transaction. Returns null when it is committed, or the refusal if the database refuses a row.
      *
-     * @param offsets updates the stored offsets. It runs before the rows are written, so that a zombie task first waits for the lock on the offsets, and then
-     *     finds that another task has moved them
-     * @param defers whether deferrable keys are checked at the end
+     * @param offsets updates the stored offsets. It runs before the rows are written, to stop a zombie task (one that has lost its partitions without knowing
+     *     it). That task waits for the lock on the offsets, finds that another task has moved them, and writes no row
+     * @param defers whether deferrable keys are checked at the end of the transaction
      * @throws JdbiException when the database has failed
      */
     public @Nullable Refusal write(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers) {
@@ -130,8 +130,10 @@ public final class Transactions {
 
     /**
      * Starts a single attempt to write rows, without the retries of {@link #write}, and does not wait for it. The returned supplier waits for the attempt, and
-     * returns whether it has succeeded. The supplier throws after a transient failure other than a conflict. After any other database failure, or if another
-     * task has moved the offsets, it returns false. The caller then writes the rows again through {@link #write} or {@link #run}.
+     * returns true if it has succeeded.
+     *
+     * <p>The supplier returns false if another task has moved the offsets, after a conflict such as a deadlock, and after a failure that is not transient. The
+     * caller then writes the rows again through {@link #write} or {@link #run}. After any other failure of the database, the supplier throws.
      */
     BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows, Scope scope) {
         Database.Running running = start(offsets, rows, null, plainTables, scope);
