@@ -118,7 +118,10 @@ public final class JdbcSinkConfig {
         return connection.dialect();
     }
 
-    /** Returns a value that is equal for the tasks of one connector. */
+    /**
+     * Returns a value that identifies the connector with its settings. The tasks of one connector get equal values, so they can use the value as the key of
+     * state that they share.
+     */
     public Object identity() {
         return Arrays.asList(connector, settings.values());
     }
@@ -163,8 +166,8 @@ public final class JdbcSinkConfig {
     public DescribedTables.Rules descriptionRules() {
         TableNames names = rules.tables();
         boolean namesSchema = dialect().namesSchema(settings.getString(ConnectionConfig.URL));
-        // For keepsSql: a SQLite target copies the types of a SQLite source only if mixed.types is on, since only that
-        // setting writes the values as the source has stored them.
+        // The fourth argument is keepsSql. A SQLite target needs mixed.types to copy the types of a SQLite source,
+        // since without that setting the sink does not write the values as the source has stored them.
         return new DescribedTables.Rules(
                 usesDescriptions(),
                 usesDescriptions() && tableRules().evolves(),

@@ -77,9 +77,9 @@ public final class Histories {
     }
 
     /**
-     * Finds the topics for which the sink has no stored offset although their tables exist already. It asks the worker to deliver the first records of each
-     * such topic in a single step, once the topic has all its source's rows. That step renews the table (see the class comment), even if the topic has no
-     * records.
+     * Finds the topics whose tables exist already although the sink has no stored offset for the topic. For such a topic, it asks the worker to wait until the
+     * topic has all rows of its source, and then to deliver those rows in a single step. That step renews the table (see the class comment), even if the topic
+     * has no records.
      */
     public void prepare(Set<String> topics, TableSinkContext worker) {
         worker.replace(topics.stream()
@@ -89,10 +89,12 @@ public final class Histories {
     }
 
     /**
-     * Begins an attempt at a step. For each topic in {@code completed}, it starts to renew the tables that this connector has written (see the class comment).
+     * Begins an attempt at a step, and starts to renew (see the class comment) the tables that this connector has written for the topics in {@code completed}.
      *
-     * <p>A table that only another connector has written is left out, since this connector may write to a table in another schema. Such a table is renewed only
-     * when a record is actually routed to it, in {@link #onRecord}.
+     * <p>A table that another connector has written, and this one has not, is not renewed here. This connector may be going to write the topic to a different
+     * table, in another schema. {@link #onRecord} renews the other connector's table if a record really goes to it.
+     *
+     * @param completed the topics from {@link #prepare} for which this step delivers all rows of the source
      */
     public void onAttempt(Set<String> completed) {
         completed.forEach(topic -> tables.described().tablesOf(topic, false).forEach(this::renew));
@@ -115,8 +117,10 @@ public final class Histories {
     }
 
     /**
-     * Registers a record before its row is sent to the database. If the sink has no stored offset for the record's topic and the table has rows, the topic's
-     * first record starts to renew the table (see the class comment). That happens only in a step that ends at a position ({@code isAtPosition}).
+     * Registers a record before its row is sent to the database. A topic's first record in a step starts to renew the table (see the class comment), if the
+     * sink has no stored offset for the topic and the table has rows.
+     *
+     * @param isAtPosition whether the step ends at a position, that is, at a state that the source really had. If not, the record starts no renewal
      */
     public void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
         String topic = record.originalTopic();

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads and changes the versions in one history table, within the transaction that writes the rows. */
 final class HistoryTable {
     /**
-     * The search for stored versions starts this much earlier than needed. SQLite compares times as text, and fractions of a second vary in length there, so
-     * two times within the same second may compare in the wrong order.
+     * The time that {@link #load} subtracts from the earliest end time that it searches for, so that it misses no version. SQLite compares times as text, and
+     * fractions of a second vary in length there, so two times within the same second may compare in the wrong order.
      */
     private static final long MARGIN_MICROS = 1_000_000;
 
@@ -80,8 +80,8 @@ final class HistoryTable {
     }
 
     /**
-     * Loads the stored versions of the keys in {@code timelines} that are still current or end at about {@code earliest} or later. The query is a UNION ALL of
-     * these two cases. Each half can use the index on key and end time, so versions that ended earlier are never read.
+     * Loads stored versions for the keys in {@code timelines}: the current versions, and the versions that end no earlier than {@code earliest} minus
+     * {@link #MARGIN_MICROS}. The query is a UNION ALL of these two cases, so that both halves can use the index on key and end time, and skip older versions.
      */
     private void load(Map<String, Timeline<SinkRow>> timelines, long earliest) throws SQLException {
         String select = "SELECT %s, %s, %s, %s FROM %s WHERE %1$s IN (%s) AND %3$s"
@@ -105,8 +105,8 @@ final class HistoryTable {
                 while (found.next()) {
                     String key = found.getString(1);
                     long from = columns.read(found, 2);
-                    // This row is written only if the version's end changes. It is an upsert although the version
-                    // exists, since many upserts can be sent as one bulk statement, and updates can't.
+                    // Prepare the row that updates this version's end, in case the end changes. The version exists, but
+                    // the row is an upsert, since many upserts can be sent as one bulk statement and updates can't.
                     var row = new SinkRow(
                             SinkRow.Action.UPSERT,
                             withEnd,

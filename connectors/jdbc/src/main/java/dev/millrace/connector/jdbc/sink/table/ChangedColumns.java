@@ -18,11 +18,12 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Alters the columns that the sink has made, so that they follow a mirror's source table. It handles three changes in the source: the key column is renamed, a
- * column gets another kind of type (such as text in place of a number), or a column is dropped.
+ * Alters the columns that the sink has made, so that they follow a mirror's source table. It handles three changes in the source: a column gets another kind of
+ * type (such as text in place of a number), the key column is renamed, or a column is dropped.
  *
- * <p>After a change of the key's name or of a type, the mirror sends all rows again, so a column that the sink adds is filled for the old rows too. This class
- * never drops a value, and a task may die between any two of its statements.
+ * <p>After the first two changes, the mirror sends all rows again. So if the sink has to add a new column, the existing rows get their values in that column.
+ *
+ * <p>This class discards no stored value. If a task dies between two statements of a change, the next task can continue the change.
  */
 public final class ChangedColumns {
 
@@ -42,9 +43,11 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the work to do after the source's column has changed to another kind of type; null if there is none, or if the sink has not made the column. The
-     * work widens the column if it can. Otherwise it renames the column to {@code NAME_old}, so that the sink adds it again with the new type. Rows that were
-     * converted for the old type must be converted again afterwards.
+     * Returns the work that adapts a column after the source's column has changed to another kind of type. Returns null if the sink has not made the column, or
+     * if the column needs no change.
+     *
+     * <p>The work widens the column if it can. Otherwise it renames the column to {@code NAME_old}, so that the sink adds the column again with the new type.
+     * Afterwards the caller must convert its records to rows again, since the present rows were made for the old type.
      *
      * @param own the source's definition of the column, if the sink uses the source's SQL types unchanged; else null
      */
@@ -96,9 +99,10 @@ public final class ChangedColumns {
     }
 
     /**
-     * Returns the text of a source column's type that is stored in {@link MadeColumn#followed}, so that a later change of the type can be detected. If the sink
-     * uses the source's SQL ({@code isOwn}), the text of a composite type also lists the types of its attributes. The attributes' names are left out, since
-     * renaming an attribute changes no value.
+     * Describes a source column's type as text. The sink stores this text in {@link MadeColumn#followed}, to detect a later change of the type.
+     *
+     * <p>If the sink uses the source's SQL ({@code isOwn}), the text of a composite type lists the types of its attributes after the type's name. The
+     * attributes' names are left out, since renaming an attribute changes no value.
      */
     static String followed(ColumnDefinition definition, boolean isOwn) {
         return definition.userTypes().stream()

@@ -66,8 +66,8 @@ public final class ColumnGrowth {
     private final Set<List<Object>> fixed = new HashSet<>();
 
     /**
-     * The source types that {@link #isBehind} does not warn about, each as a list of table, column name and type. These are the types that a column's source
-     * had before the column was widened, and the types that have caused one warning already.
+     * The types of source columns for which {@link #isBehind} gives no further warning. An entry is a list of table, column name and type. A type is added when
+     * it has caused a warning. When a column is widened, the source's previous type is added, since rows of that type may still arrive.
      */
     private final Set<List<Object>> passedTypes = new HashSet<>();
 
@@ -133,8 +133,9 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Returns whether a column that may grow must be widened before any further value is written to it. If the sink uses the source's SQL types, that is when
-     * the source's column has got a wider type. Otherwise it is when the records' field is text and the column is not.
+     * Returns whether a column must be widened before any further value is written to it; false if the column may not grow. Without {@code ofSource}, the
+     * column must be widened if the records' field is text and the column is not. With {@code ofSource}, which means that the sink copies the source's SQL
+     * types, the column must be widened if the source's column has got a wider type.
      *
      * <p>The sink can't wait until a value is refused, since the old type might accept a new value and misread it. For example, a date column might take the
      * text 01/02/2020 for a date.
@@ -159,9 +160,9 @@ public final class ColumnGrowth {
         ColumnType wanted = engine.fragments().isType(ofSource.type())
                 ? engine.dialect().types().existing(ofSource.type())
                 : null;
-        // Two types may each hold all values of the other, as text and varchar do. So the column does not return to
-        // such a type once it has left it. Otherwise a batch with rows from before and after the source's change would
-        // alter the column back and forth.
+        // Two types can hold the same values, as text and varchar do, so that either counts as wider than the other.
+        // After a change between two such types, the column must not change back. Otherwise a batch with rows from
+        // before and after the source's change would alter the column back and forth.
         boolean isWider = wanted != null
                 && types.holds(wanted, column.type())
                 && !(passedTypes.contains(sourceType) && types.holds(column.type(), wanted));
@@ -200,8 +201,9 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Replaces the placeholder {@link MadeColumn#ANNOUNCED} in a table's notes with the type that each such column really has. A column that does not exist is
-     * removed from the notes. Call it after a statement that adds or changes a column, even if that statement has failed or its task has died.
+     * Replaces the placeholder {@link MadeColumn#ANNOUNCED} in a table's notes with the column's actual type. If an announced column does not exist, it is
+     * removed from the notes. Call this method after a statement that adds or changes a column, whether or not the statement has succeeded. If a task dies
+     * before the call, the next task makes it.
      */
     void settle(TableName name) {
         for (TableNote note : notes.own(name)) {
@@ -229,8 +231,8 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Widens a column if that helps it to hold a value. Returns whether the caller must convert the record to a row again: either the column has changed, or it
-     * has just turned out that the column can't grow.
+     * Widens a column if that helps it to hold a value. Returns whether the caller must convert the record to a row again. That is needed if the column has
+     * changed, or if this call has found that the column can't be widened, so that {@link #mayGrow} is false from now on.
      */
     public boolean grow(TableName table, Need need, List<Column> keys) {
         TableColumn column = need.column();
@@ -250,8 +252,8 @@ public final class ColumnGrowth {
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
 
-        // A value widens a JSON column only if the column would change the value, and only if the column's type was not
-        // copied from the source.
+        // A JSON column needs a wider type if it would change the value, unless the column's type was copied from the
+        // source. Any other column needs a wider type if it would refuse or change the value.
         boolean needsMore = value != null
                 && (column.type().kind() == ColumnType.Kind.JSON
                         ? need.isChanged() && made.sourceType().isEmpty()
@@ -293,7 +295,10 @@ public final class ColumnGrowth {
                 .collect(Collectors.toSet());
     }
 
-    /** Widens a column to {@code type}, or to a shorter text type if that is refused. If the database refuses the change, this warns and returns false. */
+    /**
+     * Widens a column to {@code type}. If the database refuses a text type, this method may try the longest text type that an index allows instead. If the
+     * database refuses all attempts, this method warns and returns false.
+     */
     boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         Optional.ofNullable(made(table, column)).ifPresent(made -> onMade(table, made.with(MadeColumn.ANNOUNCED)));

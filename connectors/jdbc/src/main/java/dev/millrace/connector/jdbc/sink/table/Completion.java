@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Completes tables after their rows are loaded: it adds their indexes and constraints, and advances their sequences past the numbers that the rows use.
  *
- * <p>The load counts as over at the end of a finite input, or when no record has arrived for {@link #ROUND_MS}. While records arrive at a low rate, the
- * sequences are advanced and non-unique indexes are added, but the constraints that could refuse a row wait. Task's thread only.
+ * <p>The load counts as over at the end of a finite input, or when no record has arrived for {@link #ROUND_MS}. While records still arrive at a low rate, this
+ * class already advances the sequences and adds the non-unique indexes. Constraints that could refuse a row are not added until the load is over. Task's thread
+ * only.
  */
 public final class Completion {
 
@@ -46,7 +47,12 @@ public final class Completion {
     private final Sequences sequences;
     private final Set<TableName> withDeletes = new HashSet<>();
 
-    /** The progress of one table: {@code left} has the constraints still to add, and {@code added} has the added ones that can refuse rows. */
+    /**
+     * The progress of completing one table.
+     *
+     * @param left the constraints that have yet to be added
+     * @param added the constraints that the sink has added and that can refuse rows, such as unique keys
+     */
     private record Work(TableNote note, Catalog.Table table, List<Constraint> left, List<Constraint> added) {
 
         void onAdded(Constraint constraint, String name) {
@@ -81,7 +87,8 @@ public final class Completion {
     }
 
     /**
-     * Completes the tables if no records have arrived in the last {@link #ROUND_MS}, or partly if few have. Call it regularly, between two transactions.
+     * Completes the tables if no records have arrived in the last {@link #ROUND_MS}. If records have arrived at a low rate, this method adds the non-unique
+     * indexes and advances the sequences, but postpones the other constraints. Call it regularly, between two transactions.
      *
      * @param topics the topics whose tables get their indexes and constraints from this task
      */
@@ -107,8 +114,10 @@ public final class Completion {
     }
 
     /**
-     * Advances the sequences when the task stops, since an application may insert into the tables next. If this task has deleted rows and their table is empty,
-     * the table's note is marked as empty too, so that the next start does not conclude that a user has emptied the table.
+     * Advances the sequences when the task stops, since an application may insert into the tables next.
+     *
+     * <p>If this task has deleted rows from a table and the table is now empty, this method records in the table's note that the table is empty. Otherwise the
+     * sink would conclude at its next start that a user has emptied the table.
      */
     public void onStop() {
         notes.own().forEach(note -> sequences.catchUp(note, !isComplete));
@@ -209,8 +218,9 @@ public final class Completion {
         List<Constraint> existing = statements.read(work.table().name()).constraints();
         for (Constraint each : all) {
             List<String> names = sql.names(each, work.table().name().table());
-            // Skip a constraint that exists already. An equal name is not proof enough, since in MySQL a foreign key
-            // and its index may share a name. So either both or neither must be a foreign key.
+            // Skip a constraint that exists already. An existing constraint matches if it has one of the names, and if
+            // both constraints are foreign keys or neither is. The name alone is not enough, since in MySQL a foreign
+            // key and its index may share a name.
             existing.stream()
                     .filter(other ->
                             names.contains(other.name()) && (other.parent() == null) == (each.parent() == null))
@@ -219,7 +229,10 @@ public final class Completion {
         }
     }
 
-    /** Adds a constraint under the first name that works. A constraint that fails stays pending only if rows violate it or its parent table is missing. */
+    /**
+     * Adds a constraint under the first of {@code names} that the database accepts. If the constraint's parent table is missing, or if rows violate the
+     * constraint, it stays pending for a later attempt. After any other failure, the sink gives the constraint up.
+     */
     private void add(Work work, ConstraintSql sql, Constraint constraint, List<String> names) {
         Catalog.Table table = work.table();
         Catalog.Table parent = notes.own().stream()

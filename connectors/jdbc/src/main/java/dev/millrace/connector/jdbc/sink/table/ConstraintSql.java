@@ -35,8 +35,8 @@ record ConstraintSql(Engine engine, boolean own) {
     /**
      * Returns the names to try for a constraint, in order: its name in the source, if that is usable, and then a name that starts with the table's name.
      *
-     * <p>If the source's SQL is not used, the source's name is usable only if it has an underscore and is not the name of one of the constraint's columns. The
-     * reason is that MySQL names an index after its column, such as {@code customer}, and in other databases that name could collide with a table.
+     * <p>MySQL names an index after its column, such as {@code customer}, and in other databases that name could collide with the name of a table. So unless
+     * the source's SQL is used, the source's name must not look like a plain column name: it must have an underscore, and differ from the constraint's columns.
      */
     List<String> names(Constraint constraint, String table) {
         String name = constraint.name();
@@ -74,7 +74,10 @@ record ConstraintSql(Engine engine, boolean own) {
         return statement == null ? null : handle -> Engine.execute(handle, statement);
     }
 
-    /** Returns whether a constraint loses an option such as COLLATE or DEFERRABLE, so that it may not refuse the same rows as in the source. */
+    /**
+     * Returns whether the sink leaves out an option such as COLLATE or DEFERRABLE when it adds a constraint. Without the option, the constraint may refuse
+     * different rows than it does in the source.
+     */
     boolean losesOptions(Constraint constraint) {
         return constraint.kind().refusesRows()
                 && ownSql(constraint) == null

@@ -153,8 +153,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Returns the existing tables that have been written for a topic. A table counts only if the settings at that time named the same table for the topic as
-     * this sink's settings do.
+     * Returns the existing tables that have been written for a topic. A table is left out if it was written under settings that mapped the topic to a different
+     * table name than this sink's settings do.
      */
     public List<Catalog.Table> tablesOf(String topic, boolean byAnyConnector) {
         return (byAnyConnector ? notes.all() : notes.own().stream())
@@ -181,7 +181,8 @@ public final class DescribedTables {
         if (note == null || !isMadeFor(table, topic)) {
             return false;
         }
-        // The note changes first, so that after a crash the table does not look dropped by the user.
+        // Mark the table as empty in its note before renaming it. Otherwise, after a crash between the two changes, the
+        // next task would miss a table that had rows, and conclude that the user has dropped it.
         notes.put(note.with(false, null));
         TableName old = statements.oldName(table);
         statements.database().defineAll(handle -> Engine.execute(handle, statements.renaming(table, old.table())));
@@ -264,8 +265,8 @@ public final class DescribedTables {
             checkFormerRows(table, note.origin().topic(), from.topic(), Mirror.isKeyless(record));
         }
         if (note == null || !isKnown || hasOtherSource || isRenamed) {
-            // Another connector may have made this table: a copy that is run again with other arguments is a new
-            // connector. This connector then takes over the work that the other one has left pending.
+            // Another connector may have made this table. For example, the copy command gets a new connector when it is
+            // run again with other arguments. This connector then takes over the other one's pending work.
             TableNote other = growth.maker(table.name());
             if (other != null
                     && other.origin().topic().equals(record.originalTopic())
@@ -322,7 +323,10 @@ public final class DescribedTables {
                 Term.VERIFY);
     }
 
-    /** Returns whether a table counts as made by the user. The sink does not drop NOT NULL from such a table to make a refused row fit. */
+    /**
+     * Returns whether a table counts as made by the user. In other tables, the sink may remove a column's NOT NULL to write a row that has null there. In a
+     * table that the user has made, NOT NULL stays.
+     */
     public boolean isPrepared(TableName table) {
         List<TableNote> named = notes.own(table);
         return named.isEmpty()
@@ -395,8 +399,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Renames those of a column's composite types that the sink has created and that have since changed in the source. This frees their names, so that the
-     * types can be created again with the new definition. A refusal by the database is ignored.
+     * Renames a column's outdated composite types, so that the sink can create them again under their original names. A type is outdated if the sink has
+     * created it and its definition has since changed in the source. A refusal by the database is ignored.
      */
     private void setTypesAside(@Nullable ColumnDefinition column) {
         if (column != null

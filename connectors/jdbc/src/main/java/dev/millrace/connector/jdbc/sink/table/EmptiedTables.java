@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the tables that were emptied or dropped while the sink was stopped.
  *
- * <p>Every task checks the tables before it writes, since a table with new rows would no longer look emptied to the other tasks. The first task that finds an
- * emptied table does two things in one transaction: it marks the table as empty in its note, and it rewinds the topic if {@link #find} allows that. The other
- * tasks then see the changed note and do nothing. So no task waits for another, and no second rewind writes rows twice.
+ * <p>Every task checks the tables before it writes. A task can't leave the check to another task, since its own new rows would hide that a table was emptied.
+ *
+ * <p>The first task that finds an emptied table does two things in one transaction: it marks the table as empty in its note, and it rewinds the topic under the
+ * conditions given at {@link #find}. The other tasks then see the changed note and do nothing. So no task waits for another, and the topic is rewound just
+ * once. A second rewind would write rows twice.
  */
 public final class EmptiedTables {
 
@@ -37,8 +39,8 @@ public final class EmptiedTables {
     }
 
     /**
-     * Warns of each emptied or dropped table of these topics, and rewinds the table's topic so that the rows are written again. The topic is not rewound if it
-     * has several tables, or if the emptied table has no key. A table without a key may be a queue that its reader empties on purpose.
+     * Warns of each emptied or dropped table of these topics, and rewinds the table's topic so that the rows are written again. A topic that is written to
+     * several tables is not rewound. Nor is a topic whose emptied table has no key, since that table may be a queue that its reader empties on purpose.
      *
      * @param isContinued whether the sink has a stored offset for a topic. Without an offset, there is neither a warning nor a rewind
      * @param rewrite resets a topic's stored offsets, in the given transaction

@@ -75,8 +75,8 @@ final class GrownTypes {
                 && !Set.of(Kind.JSON, Kind.UUID, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
-        // Text is the fallback. Any column of a history table may become text, since it must hold the old versions'
-        // values as well as values of the new type.
+        // Text is the fallback for JSON and numeric columns. In a history table it is the fallback for any column,
+        // since the column must hold the values of old versions as well as values of the new type.
         boolean isOfHistory = keys.stream().anyMatch(key -> key.name().equals(History.KEY_HASH));
         if (isOfHistory || column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
@@ -100,14 +100,20 @@ final class GrownTypes {
     }
 
     /**
-     * Returns whether changing a column to the type {@code wider} would gain nothing, because the column already holds all values of that type. In SQLite the
-     * types' names must be equal too: NUMERIC and DECIMAL BLOB look the same to {@link #holds}, but only DECIMAL BLOB keeps all digits of a long decimal.
+     * Returns whether changing a column to the type {@code wider} would gain nothing, because the column already holds all values of that type.
+     *
+     * <p>In SQLite, a type with a different name counts as a gain, since {@link #holds} misses a difference there: the type DECIMAL BLOB keeps all digits of a
+     * long decimal, while NUMERIC does not.
      */
     private boolean isSame(ColumnType wider, ColumnType column) {
         return holds(column, wider) && (!mixesTypes || wider.name().equalsIgnoreCase(column.name()));
     }
 
-    /** Returns a type for a numeric column that must also hold a new number. A decimal column never becomes a float. The fallback is a decimal of any scale. */
+    /**
+     * Returns a type that holds both the values of a numeric column and a new number. The result is a 64-bit float, a 64-bit integer or a decimal of fixed
+     * scale if one of them is suitable, and otherwise a decimal without a fixed scale. For a decimal column, the result is a decimal even if the new number is
+     * a float.
+     */
     private static Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
         boolean isWhole = column.kind() == Kind.WHOLE_NUMBER || column.kind() == Kind.BOOLEAN;
         if (value instanceof Double || value instanceof Float) {
@@ -175,8 +181,9 @@ final class GrownTypes {
     }
 
     /**
-     * Returns an enum's labels in lower case, so that {@link #holds} ignores their case. Where case matters, that method may thus accept a type that lacks a
-     * label. No value is lost, since the database then refuses to change a column that has that label.
+     * Returns an enum's labels in lower case, so that {@link #holds} ignores their case. Thus {@code holds} accepts a change from {@code ENUM('A')} to
+     * {@code ENUM('a')} even in a column that is case-sensitive. No value is lost by that, since the database refuses the change if a row has the label
+     * {@code 'A'}.
      */
     private static List<String> labels(ColumnType type) {
         return List.of(type.name()

@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Creates an index on the key columns of a table that holds a query's groups. The sink gives that table no primary key, since a GROUP BY column may be null.
+ * Creates an index on the key columns of a table that holds the result of a GROUP BY query. The sink gives that table no primary key, since a GROUP BY column
+ * may be null.
  *
  * <p>The index is unique if it covers the whole key. It is not unique if it has to shorten long values or leave columns out. The index's name contains a hash
- * of the key's column names, so that an index for another key can be recognized.
+ * of the key's column names, so that the sink can tell when the query's key has changed since the index was created.
  */
 public final class KeyIndexes {
 
@@ -68,7 +69,10 @@ public final class KeyIndexes {
         return !table.primaryKey().isEmpty() || own(table).findAny().isPresent();
     }
 
-    /** Returns whether the sink has indexed a table for another key than {@code key}. With an empty key, any such index counts. */
+    /**
+     * Returns whether a table has an index that this class has created for a key other than {@code key}. If {@code key} is empty, the result is whether the
+     * table has any index from this class.
+     */
     public boolean hasOther(Catalog.Table table, List<String> key) {
         return own(table).anyMatch(name -> !name.startsWith(prefixOf(key)));
     }

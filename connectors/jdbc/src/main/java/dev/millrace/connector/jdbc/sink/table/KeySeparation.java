@@ -9,11 +9,11 @@ import dev.millrace.rows.contract.problem.Code;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Splits one primary key column into two columns: one for the record's key, and one for a field of the record's value. The two have shared the column while
- * their values were equal, and the split is needed when a record arrives in which they differ.
+ * Splits one primary key column into two columns: one for the record's key, and one for a field of the record's value. The key and the field have shared the
+ * column while their values were equal. The split is needed when a record arrives in which they differ.
  *
- * <p>The original column stays in the primary key under a new name. The field gets a copy of the column. The copy has a temporary name until {@link #finish}
- * renames it, so a task may die after any statement without harm.
+ * <p>{@link #begin} copies the column under a temporary name, and renames the original, which stays in the primary key. {@link #finish} then gives the copy the
+ * field's name. If a task dies in between, the next task finds the copy by its temporary name and finishes the split.
  */
 public final class KeySeparation {
 

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes where the records for one table come from.
  *
- * @param wanted the table that the settings name for the records; during a rebuild, that table's staging table
+ * @param wanted the table that the settings name for the records; during a rebuild (see {@code StagingTables}), that table's staging table
  * @param topic the records' topic before any transform
- * @param defined the definition of the source's table; null unless the sink uses table descriptions and the records come straight from that table's topic
- * @param own the sink's engine if the sink uses the source's SQL unchanged, which requires that both are the same kind of database; else null
+ * @param defined the definition of the source's table, which the records' schema carries. It is null if the schema has none, if the sink is set to ignore
+ *     definitions, or if {@code topic} is not the source table's own topic
+ * @param own the sink's engine if the sink uses the source's SQL unchanged, which requires that source and target are the same kind of database; else null
  */
 public record Provenance(
         TableName wanted,
@@ -29,7 +30,10 @@ public record Provenance(
         return defined == null ? Map.of() : defined.columns();
     }
 
-    /** Returns a source column with its type from {@link Engine#wholeType}; null if there is no such column, or the sink does not use the source's SQL. */
+    /**
+     * Returns the definition of a source column; null if there is no such column, or the sink does not use the source's SQL. The column's type is completed by
+     * {@link Engine#wholeType}, which in MySQL may add the character set.
+     */
     public @Nullable ColumnDefinition ownColumn(String name) {
         ColumnDefinition column = columns().get(name);
         return column == null || own == null || defined == null

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds indexes so that the sink can find rows without scanning a whole table. Two kinds of tables get them: history tables, and tables without a key that the
- * sink has made and that receive many deletes. A column store, such as DuckDB, gets no indexes.
+ * Adds indexes so that the sink can find rows without scanning a whole table. History tables get these indexes. A table without a key gets one if the sink has
+ * made the table and deletes many rows from it. A column store, such as DuckDB, gets no indexes.
  */
 public final class SearchIndexes {
 
@@ -93,7 +93,7 @@ public final class SearchIndexes {
         }
     }
 
-    /** Creates an index. If an earlier task has done so, the database refuses the name, which is harmless. */
+    /** Creates an index, and ignores a refusal. If an earlier task has created the same index, the name is taken, so the database creates no duplicate. */
     private void create(TableName table, String columns, String definition) {
         String name = "millrace_" + Integer.toHexString((table + "." + columns).hashCode());
         if (statements.attempt("CREATE INDEX " + name + " ON " + statements.quote(table) + " " + definition) == null) {

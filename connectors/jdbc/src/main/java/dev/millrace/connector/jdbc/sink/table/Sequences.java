@@ -50,7 +50,10 @@ final class Sequences {
         return !withoutSequences.contains(table);
     }
 
-    /** Advances a table's sequences if new records may have overtaken them, or if this task has not yet done so, since an earlier task may have died. */
+    /**
+     * Advances a table's sequences if they may be behind its rows. That is assumed until this task has advanced them once, since an earlier task may have died
+     * without doing so. Later it is assumed if {@code hasNewRecords} is true and this task has written the table.
+     */
     void catchUp(TableNote note, boolean hasNewRecords) {
         boolean mayBeBehind = moved.add(note.name()) || (hasNewRecords && isWritten(note));
         Catalog.Table table = mayBeBehind && mayBeIn(note.name()) ? statements.find(note.name()) : null;

@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * like any other table. At the end of the step (the transaction that writes the rows), the real table takes over the staging table's columns, key and rows.
  * This is called the swap.
  *
- * <p>In a database where DDL would commit the transaction, the swap runs right after the step's commit instead. The step itself marks the staging table as
- * filled in that table's note. So if the task is killed between the commit and the swap, the next task finds the mark and does the swap. Task's thread only.
+ * <p>In a database where DDL would commit the transaction, the swap runs right after the step's commit instead. The step records in the staging table's
+ * {@link TableNote} that the staging table is filled. So if the task is killed between the commit and the swap, the next task reads that note and does the
+ * swap. Task's thread only.
  */
 public final class StagingTables {
     private final Statements statements;
@@ -46,7 +47,8 @@ public final class StagingTables {
      * A rebuild that is in progress.
      *
      * @param rows the number of rows that the table had when the rebuild began
-     * @param causeToArchive the reason to keep a copy of those old rows; if null, they are copied only if the table has gained rows during the rebuild
+     * @param causeToArchive the reason to copy the table's old rows to an archive table, {@code NAME_old}, before the swap. If it is null, no archive is made
+     *     unless someone else has added rows to the table during the rebuild
      */
     private record Rebuild(
             TableNote note, long rows, @Nullable String causeToArchive) {}
@@ -227,7 +229,10 @@ public final class StagingTables {
                 database.catalog().orderedPrimaryKey(staging.name())));
     }
 
-    /** Returns the NOT NULL columns outside the old primary key that allow null in the staging table, but hold no null there. They stay NOT NULL. */
+    /**
+     * Returns the columns that keep their NOT NULL in the swap, although the staging table allows null in them. A column keeps its NOT NULL if it is not part
+     * of the old primary key, and no row of the staging table has null in it.
+     */
     private Set<String> keptRequired(Catalog.Table table, Catalog.Table staging) {
         Set<String> kept = new HashSet<>();
         for (TableColumn column : table.columns().values()) {

@@ -84,7 +84,10 @@ record Statements(Database database, Engine engine) {
         return "ALTER TABLE " + quote(table) + " RENAME TO " + quote(renamed);
     }
 
-    /** Returns the first of a column's possible declarations that the database accepts in a temporary table. The last declaration is the untested fallback. */
+    /**
+     * Returns the first of a column's possible declarations that the database accepts, which is tested by creating a temporary table. The last declaration is
+     * not tested: it is returned if the database refuses all the others.
+     */
     ColumnSql firstTaken(List<ColumnSql> forms) {
         String probe = quote("millrace_" + UUID.randomUUID());
         for (ColumnSql form : forms.subList(0, forms.size() - 1)) {

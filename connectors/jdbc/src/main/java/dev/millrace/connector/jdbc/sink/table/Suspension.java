@@ -21,7 +21,10 @@ record Suspension(Statements statements, TableNotes notes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
 
-    /** Drops a table's added constraints, and returns whether any was dropped. Foreign keys from and to the table go first, as they may need a unique key. */
+    /**
+     * Drops the constraints that the sink has added to a table, and returns whether any was dropped. The sink's foreign keys from and to the table are dropped
+     * first, since a database may refuse to drop a unique key that a foreign key depends on.
+     */
     boolean suspend(TableName table) {
         TableNote own = noteOf(table);
         if (own == null || own.addedConstraints().isEmpty()) {
@@ -38,8 +41,10 @@ record Suspension(Statements statements, TableNotes notes) {
     }
 
     /**
-     * Drops the foreign keys that the sink has added from or to the table of {@code own}. A key is dropped only if {@code chosen} accepts the key's columns in
-     * that table. Returns whether any key was dropped.
+     * Drops the foreign keys that the sink has added from or to a table, and returns whether any was dropped.
+     *
+     * @param own the table's note
+     * @param chosen selects the foreign keys to drop. It is given a key's columns in this table, whether the table is the key's child or its parent
      */
     private boolean dropForeignKeys(TableNote own, Predicate<List<String>> chosen) {
         boolean dropped = false;
@@ -82,8 +87,11 @@ record Suspension(Statements statements, TableNotes notes) {
     }
 
     /**
-     * Drops the chosen constraints of the table whose note has this name, and records them as pending, so that they are added again later. If the database
-     * refuses to drop a constraint, the note keeps it for the next attempt. A constraint that the user has dropped already is forgotten, and not added again.
+     * Drops the chosen constraints of a table, and records them as pending, so that they are added again later. If the database refuses to drop a constraint,
+     * the table's note still lists it as added, so that the next call tries again. A constraint that the user has dropped already is removed from the note, and
+     * is not added again.
+     *
+     * @param name the name that identifies the table's note, {@code TableNote.Origin.name}
      */
     private boolean drop(String name, Predicate<Constraint> chosen) {
         TableNote note = notes.own().stream()

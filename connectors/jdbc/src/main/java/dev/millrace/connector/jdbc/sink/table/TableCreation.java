@@ -104,7 +104,10 @@ final class TableCreation {
         return types;
     }
 
-    /** Returns whether the sequences and the key keep their names from the source. That requires the source's SQL, and the same table name and schema. */
+    /**
+     * Returns whether the sequences and the primary key keep their names from the source. They do if the sink uses the source's SQL, and the table has the same
+     * name and schema as its source table.
+     */
     private boolean keepsNames() {
         return own
                 && defined.table().name().equals(table.name().table())
@@ -152,8 +155,9 @@ final class TableCreation {
     }
 
     /**
-     * Returns whether a column is an unsigned 64-bit id (one with a sequence or in a foreign key) whose source SQL is not used. The caller declares such a
-     * column as a signed 64-bit integer. The full unsigned range would need a decimal column, which gets no sequence.
+     * Returns whether a column is an unsigned 64-bit id in the source; false if the sink uses the source's SQL. A column counts as an id if it has a sequence
+     * or is part of a foreign key. The caller declares such a column as a signed 64-bit integer, since the full unsigned range would need a decimal column, and
+     * the sink gives a decimal column no sequence.
      */
     private boolean isUnsignedId(ColumnDefinition column) {
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The facts about a table that the sink stores for its later starts. Comments call this record the table's note.
  *
  * @param table the parts of the table's name
- * @param prepared whether the user has made the table. For a table that the sink wrote before it had a note, this is false and {@code made} is null
+ * @param prepared whether the user has made the table. If the sink was writing the table before a note existed, the table's maker is unknown: then this is
+ *     false, and {@code made} is null
  * @param filled whether the table had rows when the sink last looked. For a staging table, whether it is ready to replace its table
  * @param stamp the hashes by which {@link TableStamps} detects changes by others; empty after the sink has changed the table, until it takes a new stamp
  */
@@ -40,7 +41,8 @@ public record TableNote(
      *
      * @param id the table's id from {@code Engine.tableId}, which changes when the table is dropped and created again; empty if the database has none
      * @param types the user-defined types that the sink has created, each given by its {@code Engine.typeName} or by its id in the database
-     * @param storeId the id that the table of offsets had when {@code id} was stored; empty if it is not known
+     * @param storeId the id that the sink's table of offsets had when {@code id} was stored; empty if it is not known. A different id of that table shows that
+     *     the database has since been restored from a dump
      */
     public record Made(String id, List<MadeColumn> columns, List<String> types, String storeId) {
 
@@ -61,7 +63,8 @@ public record TableNote(
      * A column that the sink has made. If the column's actual type differs from {@code type}, the user has altered it, and it no longer counts as the sink's.
      *
      * @param sourceType the type of the source's column, if the sink uses the source's SQL types unchanged; else empty
-     * @param followed the last known type of the source's column, in any kind of database; empty if it is unknown, or the sink has just widened its column
+     * @param followed the last known type of the source's column, by which {@code ChangedColumns} detects a change. Unlike {@code sourceType}, it is stored
+     *     even if the source is another kind of database. It is empty if the type is unknown, or if the sink has just widened this column
      */
     public record MadeColumn(String name, String type, String sourceType, String followed) {
 
@@ -79,7 +82,8 @@ public record TableNote(
     /**
      * The work that is left for after the load.
      *
-     * @param engine the kind of database whose SQL the constraints have; empty if only their columns are used
+     * @param engine the kind of database for which the constraints' SQL is written. It is empty if the sink does not use the source's SQL, and instead writes
+     *     its own statements from the constraints' columns
      */
     public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {
         static final Pending NONE = new Pending("", List.of(), List.of(), List.of());

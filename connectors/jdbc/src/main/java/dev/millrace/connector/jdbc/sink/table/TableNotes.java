@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores the {@link TableNote}s of a database as rows of the table of offsets. Without that table, they last only as long as the task. */
+/**
+ * Stores the {@link TableNote}s of a database as rows of the table of offsets, in which the sink keeps its offsets for {@code exactly.once}. If the sink has no
+ * such table, the notes are kept in memory and are lost when the task ends.
+ */
 public final class TableNotes {
 
     /**
@@ -105,7 +108,10 @@ public final class TableNotes {
         }
     }
 
-    /** Returns this connector's note for a table, which is named as in the settings; null if there is none. */
+    /**
+     * Returns this connector's note for a table; null if there is none. {@code wanted} is the table's name by the settings, which may differ from the table's
+     * actual name.
+     */
     @Nullable
     TableNote of(TableName wanted) {
         String name = wanted.toString();
@@ -136,8 +142,11 @@ public final class TableNotes {
     }
 
     /**
-     * Returns whether a sink has made a note's table, and the table was not dropped and created again since: its id must equal the id in the note. But if the
-     * id of the table of offsets has changed, the database was restored from a dump, so the table counts as the sink's whatever its id.
+     * Returns whether a note's table is still the one that a sink has made, and was not dropped and created again. As a rule, the table's id must equal the id
+     * in the note.
+     *
+     * <p>The exception is a restore from a dump, which gives the tables new ids. The sink recognizes a restore by a new id of the table of offsets. The note's
+     * table then counts as the sink's, whatever its id.
      */
     boolean isStillMade(TableNote note) {
         TableNote.Made made = note.made();
@@ -146,7 +155,10 @@ public final class TableNotes {
                         || !(made.storeId().isEmpty() || made.storeId().equals(storeId())));
     }
 
-    /** Updates the ids in the notes after a restore from a dump, and completes the notes that lack the id of the table of offsets. */
+    /**
+     * Stores the present ids of the tables in this connector's notes after a restore from a dump (see {@link #isStillMade}). If a note lacks the id of the
+     * table of offsets, this method adds that id.
+     */
     void renewIds() {
         String storeId = storeId();
         for (TableNote note : own()) {
@@ -200,7 +212,7 @@ public final class TableNotes {
         }
     }
 
-    /** Returns the tables for which {@link #put} has stored a note without a {@linkplain TableNote#stamp stamp} since the last call. */
+    /** Returns the tables whose notes {@link #put} has stored without a {@linkplain TableNote#stamp stamp}, and clears that set for the next call. */
     Set<TableName> takeUnstamped() {
         Set<TableName> taken = Set.copyOf(unstamped);
         unstamped.clear();

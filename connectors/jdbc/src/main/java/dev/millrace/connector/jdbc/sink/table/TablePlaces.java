@@ -36,7 +36,10 @@ public final class TablePlaces {
         present.clear();
     }
 
-    /** Returns the table to which these records go. If their note names an existing table, that table is kept, unless their source has changed schema. */
+    /**
+     * Returns the table to which the records of {@code from} go. As a rule, that is the table in their {@link TableNote}. The table is chosen anew if there is
+     * no note, if the source table is now in another schema, or if the noted table no longer exists.
+     */
     public TableName place(Provenance from) {
         TableName wanted = from.wanted();
         DefinedTable defined = from.defined();
@@ -51,8 +54,9 @@ public final class TablePlaces {
         }
         TableName ofSource = placeOf(defined.table(), wanted);
         if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
-            // A table name that is derived from a topic may be too long, since the topic's name may add a schema or a
-            // hash to the source table's name. Only such a derived name is shortened here.
+            // A table name that is derived from a topic may be too long for the database, since the topic's name may
+            // add a schema or a hash to the source table's name. Such a name is shortened here. A name that the user
+            // has chosen, or that is too long without the additions, stays as it is.
             String own = defined.table().name();
             boolean isMadeUp = wanted.parts().size() == 1
                     && wanted.table().length() <= from.topic().length()
@@ -74,8 +78,9 @@ public final class TablePlaces {
     }
 
     /**
-     * Chooses between two names for a table: {@code own} comes from the source's name for the table, and {@code ofTopic} comes from the topic's name. Returns
-     * {@code own}, unless the connector has already begun to write the table as {@code ofTopic} and has no note for {@code own}.
+     * Chooses between two names for a table: {@code own} comes from the source's name for the table, and {@code ofTopic} comes from the topic's name. As a
+     * rule, the result is {@code own}. It is {@code ofTopic} if the connector has already written a table of that name without knowing the source table, and
+     * has no {@link TableNote} for {@code own}.
      */
     public TableName begunAs(TableName own, TableName ofTopic, String topic) {
         boolean isBegun = notes.own().stream()
@@ -92,10 +97,11 @@ public final class TablePlaces {
     }
 
     /**
-     * Returns the work that makes a table of the sink follow its source table; null if there is nothing to do, or the settings forbid it. The table is renamed
-     * if the source table's name has changed in letter case. It is moved if a mirror's source table is now in another schema.
+     * Returns the work that moves or renames a table that the sink has made, so that the table follows its source table. Returns null if there is nothing to
+     * do, or if the settings forbid the change. The table is moved if a mirror's source table is now in another schema. It is renamed if the source table's
+     * name has changed in letter case.
      *
-     * <p>Creating a new table would not do: a mirror sends only the differences from the rows that it has sent before, so the table must keep those rows.
+     * <p>A new, empty table would stay incomplete, since a mirror does not repeat the rows that it has already sent.
      *
      * @param placed the result of {@link #place}
      */

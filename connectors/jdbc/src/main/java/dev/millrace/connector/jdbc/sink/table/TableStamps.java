@@ -8,10 +8,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Detects that another user has altered a table, even while the sink was stopped. In some databases it also detects a truncated or replaced table.
+ * Detects that someone other than the sink has altered a table, even while the sink was stopped. In some databases it also detects a truncated or replaced
+ * table.
  *
- * <p>For this purpose, a table's note has a stamp: the hashes of {@linkplain Engine#tableFacts facts} that changes of rows don't affect, such as the columns'
- * types. When the sink itself changes a table, it clears the stamp, so that its own change is not reported.
+ * <p>For this purpose, a table's note has a stamp: the hashes of {@linkplain Engine#tableFacts facts} about the table, such as the columns' types. Writing rows
+ * does not change these facts. When the sink itself alters a table, it clears the stamp, so that its own change is not reported.
  */
 public final class TableStamps {
 
@@ -23,7 +24,10 @@ public final class TableStamps {
         this.notes = notes;
     }
 
-    /** Clears a table's stamp. Call it before a statement of the sink that may rebuild the table without changing its note. */
+    /**
+     * Clears a table's stamp, so that the sink's next change of the table is not reported as someone else's. Call it before a statement that may rebuild the
+     * table, unless the sink records that change in the table's note, which clears the stamp anyway.
+     */
     public void clear(TableName table) {
         notes.own(table).forEach(note -> notes.put(note.withStamp(List.of())));
     }
