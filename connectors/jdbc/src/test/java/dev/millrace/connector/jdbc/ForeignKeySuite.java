@@ -187,16 +187,20 @@ abstract class ForeignKeySuite {
 
     /** Sale 3 follows sale 2, which follows sale 1. */
     private void createChain() {
+        createChain("");
+    }
+
+    private void createChain(String action) {
         sink.database.execute("CREATE TABLE customer (customer_id INT PRIMARY KEY)");
         sink.database.execute("CREATE TABLE sale (sale_id INT PRIMARY KEY, buyer INT, follows INT, code INT UNIQUE,"
                 + " FOREIGN KEY (buyer) REFERENCES customer (customer_id),"
-                + " FOREIGN KEY (follows) REFERENCES sale (sale_id) ON DELETE CASCADE)");
+                + " FOREIGN KEY (follows) REFERENCES sale (sale_id) " + action + ")");
         sink.database.execute("INSERT INTO sale VALUES (1, NULL, NULL, 1), (2, NULL, 1, 2), (3, NULL, 2, 3)");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 9})
-    void a_cascading_delete_does_not_overtake_the_waiting_row_that_leaves_its_parent(int batchSize) {
+    void a_delete_waits_for_the_waiting_row_that_leaves_its_parent(int batchSize) {
         createChain();
         feed.add("sale", "sale_id", 2, "buyer", 7, "follows", null).delete("sale", 1);
         feed.add("sale", "sale_id", 4, "buyer", null, "follows", 3).add("customer", "customer_id", 7);
@@ -209,40 +213,19 @@ abstract class ForeignKeySuite {
     }
 
     @Test
-    void a_cascading_delete_goes_on_when_the_row_before_it_is_set_aside() {
-        createChain();
-        feed.add("sale", "sale_id", 4, "buyer", 7).delete("sale", 2).add("sale", "sale_id", 5, "buyer", null);
-
-        feed.start(1, settings("upsert")).drain();
-
-        assertThat(sales()).containsExactly("1 null", "5 null");
-        assertThat(feed.worker.reasons).hasSize(1);
-    }
-
-    @Test
-    void a_parent_behind_a_cascading_delete_frees_the_row_before_that_delete() {
-        createChain();
-        feed.add("sale", "sale_id", 4, "follows", 9).delete("sale", 3).add("sale", "sale_id", 9, "follows", null);
-
-        feed.start(1, settings("upsert")).poll("sale", 1).poll("sale", 1).drain();
-
-        assertThat(sales()).containsExactly("1 null", "2 null", "4 null", "9 null");
-        assertThat(feed.worker.reasons).isEmpty();
-    }
-
-    @Test
-    void rows_behind_an_orphan_and_a_cascading_delete_are_written_at_once() {
-        createChain();
-        feed.add("sale", "sale_id", 4, "buyer", 7).delete("sale", 3).add("sale", "sale_id", 5, "buyer", null);
+    void a_cascade_keeps_its_place_before_later_rows_while_an_orphan_waits() {
+        createChain("ON DELETE CASCADE");
+        feed.add("sale", "sale_id", 4, "buyer", 7).delete("sale", 1);
+        feed.add("sale", "sale_id", 1, "buyer", null).add("sale", "sale_id", 5, "follows", 1);
 
         feed.start(1, settings("upsert")).poll("sale", 1).poll("sale", 9);
 
-        assertThat(sales()).contains("5 null");
+        assertThat(sales()).containsExactly("1 null", "5 null");
     }
 
     @Test
     void a_cascade_into_a_table_of_the_sink_has_one_warning() {
-        createChain();
+        createChain("ON DELETE CASCADE");
 
         try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
             feed.delete("sale", 3)
@@ -295,8 +278,8 @@ abstract class ForeignKeySuite {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 38, 70, 83})
-    void no_cascade_takes_a_row_of_a_valid_history_however_late_its_parents_are(int seed) {
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void a_valid_history_arrives_exactly_however_late_its_parents_are(int seed) {
         createChain();
         sink.database.execute("DELETE FROM sale");
         var random = new Random(seed);

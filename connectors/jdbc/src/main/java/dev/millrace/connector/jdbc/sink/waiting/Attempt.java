@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,30 +36,15 @@ final class Attempt {
     void run() {
         List<WaitingRow> rows = room.rows();
         Set<Link> links = new LinkedHashSet<>();
-        rows.forEach(row -> links.addAll(linksOf(row)));
+        rows.forEach(row -> links.addAll(foreignKeys.links(row.row())));
         Set<Link> unmet = foreignKeys.unmet(links);
-        writeHalving(WriteOrder.of(rows, row -> {
-            // Block a delete while an earlier update waits in a table that the delete may cascade to. That update may
-            // give the deleted row a child, which the queries above can't see yet.
-            boolean isEarly = firstUpdateInCascadeOf(row).orElse(Long.MAX_VALUE) < row.offset();
-            return linksOf(row).stream()
-                    .filter(link -> isEarly || unmet.contains(link))
-                    .toList();
-        }));
+        writeHalving(WriteOrder.of(
+                rows,
+                row -> foreignKeys.links(row.row()).stream()
+                        .filter(unmet::contains)
+                        .toList()));
         dropSuperseded();
         deleteTogether();
-    }
-
-    /**
-     * Returns the conditions for writing a row. As a rule, a delete does not wait for the children that its cascade removes. It does wait for them while an
-     * update waits in a table that the delete may cascade to, since that update may give a child another parent.
-     */
-    private List<Link> linksOf(WaitingRow row) {
-        return foreignKeys.links(row.row(), firstUpdateInCascadeOf(row).isPresent());
-    }
-
-    private OptionalLong firstUpdateInCascadeOf(WaitingRow row) {
-        return row.partition.firstUpdateInCascadeOf(row.row(), foreignKeys);
     }
 
     private void writeHalving(List<Write> planned) {
@@ -154,7 +138,6 @@ final class Attempt {
     private void deleteTogether() {
         List<WaitingRow> deletes = room.rows().stream()
                 .filter(row -> row.deletes() && row.state == WaitingRow.State.BLOCKED)
-                .filter(row -> firstUpdateInCascadeOf(row).isEmpty())
                 .collect(Collectors.toCollection(ArrayList::new));
         Set<TableName> tables = deletes.stream().map(WaitingRow::table).collect(Collectors.toSet());
         deletes.removeIf(row -> !tables.contains(row.awaitedTable()));

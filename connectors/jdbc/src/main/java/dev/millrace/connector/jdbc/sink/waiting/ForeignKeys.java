@@ -102,18 +102,6 @@ public final class ForeignKeys {
      * rank 3.
      */
     int rankOf(TableName table, Predicate<ForeignKey> counts) {
-        return withAncestors(table, counts).size();
-    }
-
-    /** Returns whether a delete in one table may cascade to rows of another table, or of the same one. */
-    public boolean cascades(TableName from, TableName to) {
-        Predicate<ForeignKey> cascading = key -> !key.restrictsDeletes();
-        return of(to).stream()
-                .filter(key -> key.child().equals(to) && cascading.test(key))
-                .anyMatch(key -> withAncestors(key.parent(), cascading).contains(from));
-    }
-
-    private List<TableName> withAncestors(TableName table, Predicate<ForeignKey> counts) {
         List<TableName> found = new ArrayList<>(List.of(table));
         for (int i = 0; i < found.size(); i++) {
             for (ForeignKey key : of(found.get(i))) {
@@ -122,21 +110,17 @@ public final class ForeignKeys {
                 }
             }
         }
-        return found;
+        return found.size();
     }
 
-    /**
-     * Returns the conditions that foreign keys set for writing a row: an insert or update needs its parents, and a delete needs its children gone.
-     *
-     * @param withCascades whether a delete also gets conditions for the foreign keys that cascade, which would not refuse it
-     */
-    List<Link> links(SinkRow row, boolean withCascades) {
+    /** Returns the conditions that foreign keys set for writing a row: an insert or update needs its parents, and a delete without a cascade needs its children gone. */
+    List<Link> links(SinkRow row) {
         boolean deletes = row.action() == SinkRow.Action.DELETE;
         TableName table = row.target().table();
         List<Link> links = new ArrayList<>();
         for (ForeignKey key : of(table)) {
             if (deletes
-                    ? (withCascades || key.restrictsDeletes()) && key.parent().equals(table)
+                    ? key.restrictsDeletes() && key.parent().equals(table)
                     : key.child().equals(table)) {
                 Key values = row.valuesOf(deletes ? key.parentColumns() : key.childColumns());
                 if (values != null) {

@@ -1,14 +1,10 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
-import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The waiting rows of one partition, by their offsets. Guarded by its {@link WaitingRoom}. */
@@ -16,10 +12,6 @@ final class WaitingPartition {
 
     final NavigableMap<Long, WaitingRow> rows = new TreeMap<>();
     private final Map<WaitingRow.Identity, Integer> changes = new HashMap<>();
-
-    /** The offsets of the waiting upserts and updates, by table. Each of them may give a stored row another parent. */
-    private final Map<TableName, NavigableSet<Long>> updates = new HashMap<>();
-
     long bytes;
 
     /** When the partition's last record was delivered. */
@@ -45,20 +37,6 @@ final class WaitingPartition {
     }
 
     /**
-     * Returns the lowest offset of a waiting update in a table that a delete may cascade to; empty if there is none, or if the row is not a delete. Such an
-     * update may give a child of the deleted row another parent. The cascade must then not remove that child.
-     */
-    OptionalLong firstUpdateInCascadeOf(SinkRow delete, ForeignKeys keys) {
-        return delete.action() != SinkRow.Action.DELETE
-                ? OptionalLong.empty()
-                : updates.entrySet().stream()
-                        .filter(ofTable -> !ofTable.getValue().isEmpty()
-                                && keys.cascades(delete.target().table(), ofTable.getKey()))
-                        .mapToLong(ofTable -> ofTable.getValue().first())
-                        .min();
-    }
-
-    /**
      * Returns whether a unique key may have refused a row just because waiting has changed the order of writes. There are two cases:
      *
      * <ul>
@@ -79,11 +57,6 @@ final class WaitingPartition {
 
     private void count(WaitingRow row, int sign) {
         bytes += sign * row.bytes;
-        if (sign < 0 && updates.containsKey(row.table())) {
-            updates.get(row.table()).remove(row.offset());
-        } else if (sign > 0 && !row.deletes() && !row.inserts()) {
-            updates.computeIfAbsent(row.table(), _ -> new TreeSet<>()).add(row.offset());
-        }
         if (row.identity != null && changes.merge(row.identity, sign, Integer::sum) == 0) {
             changes.remove(row.identity);
         }

@@ -18,7 +18,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Holds a task's rows that wait because a foreign key blocks them. A waiting row does not hold up its partition: later records are still written, unless they
- * {@linkplain #mustWaitBehind could interfere with it}, or the partition's waiting rows fill their share of the memory. Task's thread only.
+ * change the same table row, or the partition's waiting rows fill their share of the memory. Task's thread only.
  */
 public final class WaitingRows implements AutoCloseable {
 
@@ -81,12 +81,9 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    /** Returns whether a row must not overtake its partition's waiting rows: it changes the same table row as one of them, or is a delete that may cascade to one. */
-    public boolean mustWaitBehind(TopicPartition partition, SinkRow row) {
-        return test(
-                partition,
-                waiting -> waiting.hasChangeOf(WaitingRow.Identity.of(row))
-                        || waiting.firstUpdateInCascadeOf(row, foreignKeys).isPresent());
+    /** Returns whether an earlier change of the same row waits. */
+    public boolean hasChangeOf(TopicPartition partition, SinkRow row) {
+        return test(partition, waiting -> waiting.hasChangeOf(WaitingRow.Identity.of(row)));
     }
 
     /** Returns whether a waiting row of a partition may free a unique value in a table. */

@@ -10,9 +10,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.write.RowPreparer.TablesChangedException;
 import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -197,9 +195,7 @@ final class BatchSteps {
     private @Nullable Refusal commit(List<Item> items, boolean allWait) {
         List<Item> now = new ArrayList<>(items.size());
         List<Item> later = new ArrayList<>();
-        Set<List<@Nullable Object>> laterKeys = new HashSet<>();
-        waiting.whileUnchanged(
-                () -> items.forEach(item -> (mustWait(item, allWait, laterKeys) ? later : now).add(item)));
+        waiting.whileUnchanged(() -> items.forEach(item -> (mustWait(item, allWait) ? later : now).add(item)));
         Partitions.Move move = parts.partitions().move(Item.records(now), Item.records(later));
         Refusal refusal = parts.checkingTables(() -> writer.commit(move, WriteBuffer.of(items), Item.rows(now), false));
         if (refusal == null) {
@@ -210,22 +206,10 @@ final class BatchSteps {
         return refusal;
     }
 
-    /**
-     * Returns whether an item's row must join the waiting rows instead of being written now.
-     *
-     * @param laterKeys the table and key of each earlier row of this step that must wait. This method adds the item's table and key if its row must wait behind
-     *     a waiting row
-     */
-    private boolean mustWait(Item item, boolean allWait, Set<List<@Nullable Object>> laterKeys) {
+    /** Returns whether a row must wait. It must not overtake an earlier change of the same row that is waiting. */
+    private boolean mustWait(Item item, boolean allWait) {
         SinkRow row = item.row();
-        if (row == null || allWait || waiting.isEmpty()) {
-            return row != null && allWait;
-        }
-        List<@Nullable Object> key =
-                Arrays.<@Nullable Object>asList(row.target().table(), row.key());
-        if (waiting.mustWaitBehind(Progress.partition(item.record()), row)) {
-            laterKeys.add(key);
-        }
-        return laterKeys.contains(key);
+        return row != null
+                && (allWait || (!waiting.isEmpty() && waiting.hasChangeOf(Progress.partition(item.record()), row)));
     }
 }

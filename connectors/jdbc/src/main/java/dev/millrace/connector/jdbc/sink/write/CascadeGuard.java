@@ -69,8 +69,11 @@ final class CascadeGuard {
 
     /**
      * Handles a delete that comes from neither a mirror nor a query. At a table's first such delete, it warns if the delete may cascade to a table that this
-     * sink writes. The cascade could remove a child row that a record in another partition is about to give a new parent. The sink can't detect that case,
-     * since the partitions have no common order, and the database does not refuse a cascading delete.
+     * sink writes. The cascade could remove a child row that is about to get a new parent, by a record that waits or is in another partition. The database does
+     * not refuse a cascading delete, so the delete does not wait for that record.
+     *
+     * <p>Delaying the delete would be no remedy. A source may rely on the cascade and send no deletes for the children. A late cascade would then take rows that
+     * were written after the delete.
      */
     void onPlainDelete(TableName table) {
         if (!withPlainDeletes.contains(table)) {
@@ -78,7 +81,7 @@ final class CascadeGuard {
                     .filter(key -> !key.restrictsDeletes() && mayWrite.test(key.child()))
                     .findFirst()
                     .ifPresent(key -> Code.TABLE_MISMATCH.warn(
-                            "A delete in table {} cascades to table {}, and may take rows that a record in another partition gives a new parent."
+                            "A delete in table {} cascades to table {}, and may take rows whose move to a new parent is not written yet."
                                     + " Remove the key's ON DELETE action, so that deletes wait for their children.",
                             table,
                             key.child()));
