@@ -198,6 +198,11 @@ abstract class ForeignKeySuite {
         sink.database.execute("INSERT INTO sale VALUES (1, NULL, NULL, 1), (2, NULL, 1, 2), (3, NULL, 2, 3)");
     }
 
+    private void removeChain() {
+        sink.database.execute("UPDATE sale SET follows = NULL");
+        sink.database.execute("DELETE FROM sale");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 9})
     void a_delete_waits_for_the_waiting_row_that_leaves_its_parent(int batchSize) {
@@ -255,7 +260,7 @@ abstract class ForeignKeySuite {
         createChain();
         feed.add("sale", "sale_id", 1, "buyer", 7, "code", 8).add("sale", "sale_id", 1, "buyer", 7, "code", 9);
         feed.add("sale", "sale_id", 2, "buyer", null, "code", 8);
-        sink.database.execute("DELETE FROM sale");
+        removeChain();
         feed.start(1, settings("upsert")).poll("sale", 1);
 
         sink.database.execute("INSERT INTO customer VALUES (7)");
@@ -281,7 +286,7 @@ abstract class ForeignKeySuite {
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void a_valid_history_arrives_exactly_however_late_its_parents_are(int seed) {
         createChain();
-        sink.database.execute("DELETE FROM sale");
+        removeChain();
         var random = new Random(seed);
         Map<Integer, Integer> follows = new TreeMap<>();
         Map<Integer, Integer> buyers = new HashMap<>();
