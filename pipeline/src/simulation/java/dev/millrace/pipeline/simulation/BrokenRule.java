@@ -74,9 +74,9 @@ enum BrokenRule {
     IS_NEVER_BEHIND(
             Scenario.LONG_DELAY,
             TRUE_VERDICTS,
-            "pipeline.verdict.Upstream",
-            "delayMs > StageReader.BEHIND_MS",
-            "false"),
+            "pipeline.verdict.Cause",
+            "new Cause(Verdict.BEHIND,",
+            "new Cause(Verdict.CURRENT,"),
 
     COMPARES_BEFORE_LOG_HAS_PASSED(
             WHOLE_STATES,
