@@ -39,9 +39,9 @@ import org.jdbi.v3.core.HandleConsumer;
 /**
  * Writes a task's history tables, which keep each version of a row.
  *
- * <p>The first step (transaction) of a topic contains all rows that the source has. If the topic's table already has versions at that point, for example from
- * an earlier topic, that step also <i>renews</i> the table: it ends each current version whose row is not among the step's rows, since the source no longer has
- * that row. Task's thread only, except for {@link #apply}.
+ * <p>A table may already have versions when the sink begins to write a topic to it, for example from an earlier topic. If the topic's first step (transaction)
+ * contains all rows that the source has, as {@link #prepare} requests, that step also <i>renews</i> the table: it ends each current version whose row is not
+ * among the step's rows, since the source no longer has that row. Task's thread only, except for {@link #apply}.
  */
 public final class Histories {
     private final Database database;

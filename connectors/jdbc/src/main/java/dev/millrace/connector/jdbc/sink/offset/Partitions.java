@@ -224,7 +224,8 @@ public final class Partitions {
      * <p>After a topic is recreated, {@link Restarts} compares each partition's first records with the digest stored for that partition, and skips them if they
      * match. But the recreated topic may spread its records differently over its partitions, and records that the table already has would then be written
      * again. This method sees that risk in two cases, provided that the old topic has written rows without a key: this partition has no stored offset, or the
-     * topic is in {@link #shrunk}. It then returns an offset of the old topic without its digest, so that no comparison is tried.
+     * topic is in {@link #shrunk}. It then returns an offset of the old topic without its digest. {@link Restarts} can't compare without a digest, so it fails
+     * the task, unless the table is empty or the new records have keys.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);

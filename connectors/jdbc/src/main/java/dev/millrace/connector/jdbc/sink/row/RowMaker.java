@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts records to rows. Records with the same topic and fields have the same {@link Shape}, and this class caches the columns for each shape until
- * {@link #forget} is called.
+ * Converts records to rows. Records with the same topic and fields have the same {@link Shape}, and this class caches the columns for each shape. The cache is
+ * cleared by {@link #forget}, when it is full, and when a topic's table changes.
  */
 public final class RowMaker {
 
@@ -100,9 +100,9 @@ public final class RowMaker {
     private final Map<String, Boolean> lacksTable = new HashMap<>();
 
     /**
-     * The table that each topic was last mapped to. When a topic's table changes, all cached mappings are dropped, so that tombstones don't keep going to the
-     * old table. This happens when a source's table moves to another schema: the topic stays the same, and the move shows in records with a value but not in
-     * tombstones.
+     * The table that each topic was last mapped to. A topic's table can change when its source table moves to another database schema. Only a record with a
+     * value reveals the move, so the cached mapping for tombstones would still name the old table. All cached mappings are therefore dropped when a topic's
+     * table changes.
      */
     private final Map<String, TableName> tablesOfTopics = new HashMap<>();
 

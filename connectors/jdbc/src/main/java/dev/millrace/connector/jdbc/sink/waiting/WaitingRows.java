@@ -172,7 +172,10 @@ public final class WaitingRows implements AutoCloseable {
         return full;
     }
 
-    /** If an attempt is due, writes the unblocked rows of all tasks in the room, and sets aside this task's rows that are refused or overdue. */
+    /**
+     * If an attempt is due, writes the waiting rows that are no longer blocked, including those of the connector's other tasks in this worker. Then gives a
+     * last try to this task's rows that the database has refused or that have waited too long, and sets aside those that fail it.
+     */
     public void retry(WaitingWriter writer) {
         if (areStale) {
             remake(writer);

@@ -65,8 +65,9 @@ final class RowStatements {
     private volatile boolean isNetted;
 
     /**
-     * The transaction of several requests in which the last rows were sent; null if there was none, or after a failure. That transaction holds locks that keep
-     * others from altering its tables. So while further rows go to the same transaction, the bulk writer need not read the tables' definitions again.
+     * The {@link LongTransaction} in which the last rows were sent; null if they were sent outside one, or after a failure. Its locks keep others from
+     * altering the tables that it has written. So while further rows go to the same transaction, the bulk writer need not read those tables' definitions
+     * again.
      */
     private volatile @Nullable LongTransaction continued;
 

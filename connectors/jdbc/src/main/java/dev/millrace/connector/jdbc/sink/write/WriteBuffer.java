@@ -103,7 +103,10 @@ final class WriteBuffer {
         return items;
     }
 
-    /** Prepares to move the stored offsets past all buffered records. Of a block, only the last record's offset is needed. */
+    /**
+     * Returns the move that takes the stored offsets past all buffered records; nothing is stored yet. For a {@link Block}, the last record is enough to find
+     * the new offset.
+     */
     Partitions.Move moveIn(Partitions partitions) {
         List<SinkRecord> ends = new ArrayList<>();
         for (Part part : parts) {
