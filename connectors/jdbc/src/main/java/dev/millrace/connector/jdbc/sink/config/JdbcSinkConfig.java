@@ -166,8 +166,8 @@ public final class JdbcSinkConfig {
     public DescribedTables.Rules descriptionRules() {
         TableNames names = rules.tables();
         boolean namesSchema = dialect().namesSchema(settings.getString(ConnectionConfig.URL));
-        // The fourth argument is keepsSql. A SQLite target needs mixed.types to copy the types of a SQLite source,
-        // since without that setting the sink does not write the values as the source has stored them.
+        // The fourth argument is keepsSql. A SQLite target copies the types of a SQLite source only with mixed.types,
+        // since the sink needs that setting to write the values as the source has stored them.
         return new DescribedTables.Rules(
                 usesDescriptions(),
                 usesDescriptions() && tableRules().evolves(),

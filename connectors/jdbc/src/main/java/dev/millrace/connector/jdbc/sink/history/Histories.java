@@ -52,7 +52,7 @@ public final class Histories {
     private final VersionRecords records;
 
     private final Map<TableName, Timeline.Times> times = new ConcurrentHashMap<>();
-    /** By table, the first topic whose steps have written it in this task. A step of another topic must not write the same table. */
+    /** For each table, the topic that first wrote to it in this task. A step of another topic must not write to the same table. */
     private final Map<TableName, String> owners = new HashMap<>();
     /** The history tables that this task has written, each with the key columns of its source. */
     private final Map<TableName, List<String>> keys = new HashMap<>();
@@ -77,9 +77,8 @@ public final class Histories {
     }
 
     /**
-     * Finds the topics whose tables exist already although the sink has no stored offset for the topic. For such a topic, it asks the worker to wait until the
-     * topic has all rows of its source, and then to deliver those rows in a single step. That step renews the table (see the class comment), even if the topic
-     * has no records.
+     * Requests a renewal (see the class comment) for each topic that already has a table, but no stored offset. The worker then waits until the topic has all
+     * rows of its source, and delivers those rows in a single step. That step renews the table even if the topic has no records.
      */
     public void prepare(Set<String> topics, TableSinkContext worker) {
         worker.replace(topics.stream()
@@ -91,8 +90,8 @@ public final class Histories {
     /**
      * Begins an attempt at a step, and starts to renew (see the class comment) the tables that this connector has written for the topics in {@code completed}.
      *
-     * <p>A table that another connector has written, and this one has not, is not renewed here. This connector may be going to write the topic to a different
-     * table, in another schema. {@link #onRecord} renews the other connector's table if a record really goes to it.
+     * <p>A table that only other connectors have written is not renewed here, since this connector might write the topic to a different table, in another
+     * schema. If a record does go to the other connectors' table, {@link #onRecord} renews that table.
      *
      * @param completed the topics from {@link #prepare} for which this step delivers all rows of the source
      */

@@ -105,8 +105,8 @@ final class HistoryTable {
                 while (found.next()) {
                     String key = found.getString(1);
                     long from = columns.read(found, 2);
-                    // Prepare the row that updates this version's end, in case the end changes. The version exists, but
-                    // the row is an upsert, since many upserts can be sent as one bulk statement and updates can't.
+                    // Prepare the row that is sent if this version's end changes. An update would do, since the version
+                    // exists, but upserts are faster: many of them can be sent as one bulk statement.
                     var row = new SinkRow(
                             SinkRow.Action.UPSERT,
                             withEnd,

@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 /**
- * Signals that a record needs a change of its table that earlier records may not fit. The change is not made yet: the caller decides when to call
- * {@link #alter}, for example after it has written the earlier records.
+ * Signals that a table must be altered for a record, and that earlier records may not fit the altered table. The table is not altered yet: the caller decides
+ * when to call {@link #alter}, for example after it has written the earlier records.
  */
 public final class AlterationException extends RuntimeException {
 

@@ -56,8 +56,8 @@ public final class Alterations {
     }
 
     /**
-     * Adds the shape's missing columns to an existing table, if a sink has made that table or one of its columns. It is called for a record that describes a
-     * source table and carries no row.
+     * Adds the shape's missing columns to an existing table. It is called for a record that describes a source table and carries no row. It does nothing unless
+     * the table has a column that a sink has made and that this sink may widen.
      *
      * <p>A column that can't be added is skipped without an error. The error is reported later, for the first row that needs the column.
      */

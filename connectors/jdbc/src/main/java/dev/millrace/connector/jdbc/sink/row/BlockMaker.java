@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockMaker {
 
-    /** Checks whether the last conversion has changed the value {@code given}, as by rounding. If so, the check may warn, or refuse the value by throwing. */
+    /** Checks whether the conversion from {@code given} to {@code fitted} has changed the value, as by rounding. If so, the check may warn or throw. */
     interface LossCheck {
         void check(RowMaker.Mapping mapping, int index, Object given, @Nullable Object fitted) throws ValueException;
     }
@@ -32,7 +32,7 @@ final class BlockMaker {
     private final @Nullable PlainVectors vectors;
     private final LossCheck losses;
 
-    /** @param vectors null if the database needs each value as an object */
+    /** @param vectors converts whole columns at once; null if the database needs each value as an object */
     BlockMaker(ColumnValues values, @Nullable PlainVectors vectors, LossCheck losses) {
         this.values = values;
         this.vectors = vectors;
@@ -112,7 +112,7 @@ final class BlockMaker {
                 fitted[row] = values.fit(fitting, value);
                 losses.check(mapping, index, value, fitted[row]);
                 if (plain != null) {
-                    break; // The vector holds all values. They have the same loss, if any, so one check is enough.
+                    break; // All values in 'plain' have the same loss, if any, so checking the first is enough.
                 }
             }
         }

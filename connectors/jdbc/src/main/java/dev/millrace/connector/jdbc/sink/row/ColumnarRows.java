@@ -16,7 +16,7 @@ public final class ColumnarRows extends AbstractList<SinkRow> implements RandomA
     private final List<RowBlock> blocks;
     private final UnaryOperator<List<SinkRow>> reduction;
 
-    /** The index of each block's first row, and then the size. */
+    /** The index of each block's first row. One extra element at the end holds the total number of rows. */
     private final int[] starts;
 
     /** @param reduction the function that {@link #toObjects} applies to its rows. The function may drop a row that a later row with the same key replaces */

@@ -89,8 +89,8 @@ public final class ExpectedRows {
     }
 
     /**
-     * Makes {@link #target} return only the given key columns for a table, so that the caller can read just its keys. Returns the name to pass to
-     * {@link #target}.
+     * Restricts a table's {@link #target} to the columns in {@code key}, so that the caller can read the table's keys without its other columns. Returns the
+     * table's name in the form that {@link #target} expects.
      */
     public String keysOf(TableName table, List<String> key) {
         String name = note(table);

@@ -103,9 +103,9 @@ final class KeyColumns {
     }
 
     /**
-     * Returns whether a column of the primary key may take an unnamed part of the record's key. Such parts are assigned to columns by position, which could put
-     * a part in the wrong column if the user has made the primary key. So the record's value must have a field with the column's name, which lets the sink
-     * check that the part equals that field. This requirement does not apply to a tombstone, or to a column that the sink has made.
+     * Returns whether a column of the primary key may take an unnamed part of the record's key. Unnamed parts are assigned by position, so a part could land in
+     * the wrong column of a key that the user has made. To detect that mistake, the sink compares the part with the value's field of the column's name. The
+     * result is therefore true if the value has that field. It is also true for a tombstone, and for a column that a sink has made and this sink may widen.
      */
     private boolean mayHoldPart(String column, SinkRecord record, Catalog.Table table) {
         return record.value() == null

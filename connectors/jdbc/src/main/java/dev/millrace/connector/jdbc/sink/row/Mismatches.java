@@ -124,7 +124,7 @@ public final class Mismatches {
         return described.keySchema() != null && described.keySchema().isOptional() && KeyColumn.of(described) == null;
     }
 
-    /** Returns whether a column may be filled from a key whose columns are not known yet. */
+    /** Returns whether a column may turn out to hold a part of the record's key, once rows arrive and reveal the key's columns. */
     private boolean mayBeOfKey(TableColumn column, SinkRecord record) {
         return hasOpenKey(record)
                 && Stream.concat(
@@ -256,9 +256,9 @@ public final class Mismatches {
     /**
      * Returns whether an existing table has the wrong keys for upserts that find their row by the columns {@code key}.
      *
-     * <p>If the sink searches for each row ({@code isSearched}), or the database runs upserts without a unique constraint, the table needs no such constraint.
-     * The table is then wrong if its primary key has just some of the columns in {@code key}, since that primary key would merge different rows. In all other
-     * cases, the table needs a unique constraint on exactly the columns in {@code key}.
+     * <p>No unique constraint is needed if the sink searches for each row ({@code isSearched}), or if the database accepts upserts without one. The keys are
+     * then wrong if the primary key is shorter than {@code key} and a part of it: a primary key (a) would merge rows that differ in the key (a, b). In all
+     * other cases, the table needs a unique constraint on exactly the columns in {@code key}.
      */
     private boolean lacksUniqueKey(Catalog.Table existing, List<String> key, boolean isSearched) {
         if (isSearched || engine.dialect().keylessUpsert() != Dialect.KeylessUpsert.FAILS) {

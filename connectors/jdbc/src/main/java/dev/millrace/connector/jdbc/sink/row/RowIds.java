@@ -70,9 +70,9 @@ final class RowIds {
     }
 
     /**
-     * Returns whether a record is a tombstone whose generated id can't match any row. This concerns tombstones that don't carry the deleted row in a header, so
-     * that the id itself must be compared with the declared key. The id is a single string. It can't match if the table is missing, or if the declared key has
-     * several columns or is not a text column.
+     * Returns whether a record is a tombstone whose generated id can't match any row. If a tombstone does not carry the deleted row in a header, the sink has
+     * to look for the id, a single string, in the column of the declared key. The id can't match if the table is missing, if the declared key has several
+     * columns, or if the key's column is not a text column.
      */
     boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null

@@ -59,7 +59,7 @@ public final class RowMaker {
      * @param inputs the source of the values for each column of the target
      * @param fittings the conversion for each of the {@code inputs}, followed by the conversion for each of the {@code copies}
      * @param copies the fields that share a column with a part of the key, and so must equal that part
-     * @param behind the indexes of the columns that must be widened, since their field has got a wider type
+     * @param behind the indexes of the columns whose field now has a wider type than the column; see {@link #isBehind}
      */
     record Mapping(
             Target target,
@@ -247,7 +247,7 @@ public final class RowMaker {
         definition
                 .key()
                 .forEach(name -> keyColumns.field(name, columns.field(name).schema()));
-        // A key that is not among the columns, such as a document's id, comes from the record.
+        // If the description names no key columns, as when the key is a document's id, the record's own key is used.
         boolean isInColumns = !definition.key().isEmpty();
         Schema key = isInColumns ? keyColumns.build() : record.keySchema();
         return record.newRecord(
@@ -325,8 +325,8 @@ public final class RowMaker {
     }
 
     /**
-     * Returns how the last conversion has changed its value; null if it is exact. A key that is converted from text to a number with the same digits, as from
-     * "42" to 42, counts as exact, since the key may have been a number that a job has read as text.
+     * Returns how the last conversion has changed its value; null if the conversion was exact. Turning a key's text into a number with the same digits, as "42"
+     * into 42, counts as exact. The source may have had that key as a number, which a job has then read as text.
      */
     private @Nullable Loss lossOf(Input input, @Nullable Object given, @Nullable Object fitted) {
         Loss loss = columnValues.loss();
@@ -451,8 +451,8 @@ public final class RowMaker {
     }
 
     /**
-     * Rebuilds a table if the task's first row for it needs other columns, other types or another key. This applies only to an empty table that the connector
-     * has made for the row's topic, and only if the connector had written no record of that topic before this task began.
+     * Rebuilds a record's table if the record is this task's first for the table, and needs other columns, other types or another key. The table must be empty,
+     * and this connector must have made it for the record's topic. The topic must also have had no stored offsets when this task began.
      */
     private void renewIfOutdated(SinkRecord record) throws RowException {
         StagingTables stagingTables = tables.described().stagingTables();

@@ -51,7 +51,7 @@ public record RowRules(
         return new ColumnValues(types, fields.mixesTypes(), zone, dateZone);
     }
 
-    /** Returns whether a record replaces all earlier records with the same key. */
+    /** Returns whether the settings make the sink upsert by the record's key, so that a record replaces the row of earlier records with the same key. */
     public boolean replacesByKey() {
         return primaryKey.usesRecordKey() && action == SinkRow.Action.UPSERT;
     }

@@ -89,7 +89,7 @@ final class Shapes {
         List<Shape.Copy> copies = new ArrayList<>();
         for (KeyColumns.Choice choice : inferred) {
             KeyPart part = choice.part();
-            // If key and value have a field of the same name, the key's is written.
+            // If the key and the value both have a field with this column's name, the column is filled from the key.
             boolean isOwn = part.path().equals(List.of(choice.column()));
             String name = isOwn ? null : Catalog.match(choice.column(), value.keySet());
             Input field = name == null ? null : value.get(name);
@@ -156,7 +156,7 @@ final class Shapes {
         };
     }
 
-    /** Returns the fields that match the table's primary key. If the table has none, or a field for it is missing, returns all fields. */
+    /** Returns the field names that match the columns of the table's primary key; all {@code names} if there is no primary key or a column has no match. */
     static List<String> keyFields(Catalog.@Nullable Table table, Collection<String> names) {
         List<String> primaryKey = table == null ? List.of() : table.primaryKey();
         List<String> found = primaryKey.stream()
@@ -278,8 +278,8 @@ final class Shapes {
 
     /**
      * Returns a field's schema, marked with {@link NearestType} if its column should get the database's closest type, such as uuid in place of text. Two kinds
-     * of field get the mark. The first is a duration, interval or UUID in the key of a query's result. The second is JSON whose column in the source keeps the
-     * text unchanged.
+     * of field get the mark. The first is a duration, interval or UUID in the key of a query's result. The second is a JSON field from a source column that
+     * stores JSON text exactly as it was written.
      *
      * <p>The mark is added here and not in the topic's schema, where it would change the serialized bytes of the keys.
      */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The insert, upsert, update or delete that one record makes in a table.
  *
  * @param values the values to pass to the driver, one for each column of the target
- * @param unavailable null, unless an upsert has become an update because the source did not send a column's value. It then names that column. The row must
- *     already exist in the table, since it can't be inserted without that value
+ * @param unavailable the name of a column whose value the source did not send, if this turned an upsert into an update; otherwise null. If a column is named,
+ *     the row must already exist in the table, since the row can't be inserted without that value
  * @param equalRows for a delete from a table without a key: how many rows with the same values must remain in the table
  */
 public record SinkRow(
@@ -38,7 +38,7 @@ public record SinkRow(
         return action == Action.DELETE && target.keys() < values.length;
     }
 
-    /** Returns whether the sink must search for this row, since its key has a null or {@link Target#isSearched} is set. False for an insert. */
+    /** Returns whether the sink must search the table for this row before writing it: the key has a null, or {@link Target#isSearched}. False for an insert. */
     public boolean isSearched() {
         boolean isSearched = target.isSearched();
         for (int i = 0; i < target.keys(); i++) {
@@ -62,7 +62,7 @@ public record SinkRow(
     private static final int FIELD_BYTES = 128;
     private static final int CHARACTER_BYTES = 4;
 
-    /** Estimates the memory of the record in its forms: as consumed, as converted, and as this row. */
+    /** Estimates the memory that this row and its record need together. The record counts twice: as consumed from Kafka, and as converted to objects. */
     public long heapBytes() {
         long bytes = RECORD_BYTES;
         for (Object value : values) {
@@ -147,7 +147,7 @@ public record SinkRow(
         return new SinkRow(action, target, changed, unavailable);
     }
 
-    /** Returns an update that has this row's key, or all its values if the target has no key, and sets the columns {@code others} to null. */
+    /** Returns an update that sets the columns {@code others} to null. It keeps this row's key values, or all of this row's values if the target has no key. */
     public SinkRow clearing(List<TableColumn> others) {
         int kept = target.keys() == 0 ? values.length : target.keys();
         List<TableColumn> columns = new ArrayList<>(target.columns().subList(0, kept));

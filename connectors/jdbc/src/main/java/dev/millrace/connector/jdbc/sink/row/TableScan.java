@@ -75,7 +75,7 @@ public final class TableScan implements AutoCloseable {
                 sharesConnection ? handle.getConnection() : database.config().open(Map.of()));
     }
 
-    /** Returns whether the scan can read the database's hidden row id. A table may lack that id, as with WITHOUT ROWID, or have a column of its name. */
+    /** Returns whether the scan can read the database's hidden row id. It can't if the table has none (WITHOUT ROWID), or a column has the id's name. */
     private boolean hasLocator() {
         List<String> hidden = dialect.rowLocator();
         return !hidden.isEmpty()

@@ -147,7 +147,7 @@ public final class Tables {
         return separatesKeys() && described.isCleared(table, record.originalTopic());
     }
 
-    /** Returns a record's table if it {@linkplain #isCleared may be rebuilt}, and this is the task's first row for it; else null. */
+    /** Marks a record's table as used, and returns it if this task had not used it before and it {@linkplain #isCleared may be rebuilt}; otherwise null. */
     Catalog.@Nullable Table takeCleared(SinkRecord record) throws RowException {
         Catalog.Table table = record.value() == null ? null : find(of(record));
         return table != null && used.add(table.name()) && isCleared(table.name(), record) ? table : null;
@@ -197,7 +197,7 @@ public final class Tables {
      *
      * @throws RowException for a field without a column that can't be added
      * @throws ConnectException when the table is missing and may not be created, or lacks a column of the key
-     * @throws AlterationException when the source has renamed or moved its table, or a mirror's source has renamed its key or changed a column's kind of type
+     * @throws AlterationException when the source has renamed or moved its table, or a mirror's source has renamed its key column or changed a column's type
      */
     Target target(Shape shape) throws RowException {
         SinkRecord record = shape.record();

@@ -44,7 +44,7 @@ public record ValueStatements(Connection connection, Dialect dialect) {
         }
     }
 
-    /** Returns the only value of a query as text. */
+    /** Runs a query whose result is a single value, and returns that value as text; empty for NULL. */
     public Optional<String> text(String sql, Object... values) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             return Optional.ofNullable(onlyRow(query, Arrays.asList(values)).getString(1));

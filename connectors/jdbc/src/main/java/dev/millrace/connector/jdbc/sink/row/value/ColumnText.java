@@ -51,11 +51,11 @@ public final class ColumnText {
                 default -> type.isTemporal() ? time(value) : SqlText.canonical(value);
             };
         } catch (ValueException | NumberFormatException e) {
-            return text(value); // A value such as a zero date has no other form.
+            return text(value); // A value that can't be parsed, such as the date 0000-00-00, keeps its own text.
         }
     }
 
-    /** Returns the text in a database such as SQLite, where any column takes any type, and 2.0 may be stored as 2. */
+    /** Returns a value's canonical text for a database such as SQLite, where any column takes any type. 2.0 becomes "2", since it may be stored as 2. */
     private static String ofAnyType(ColumnType type, Object value) throws ValueException {
         if (value instanceof Double number && Math.rint(number) == number && Math.abs(number) < 0x1p63) {
             return Long.toString(number.longValue());

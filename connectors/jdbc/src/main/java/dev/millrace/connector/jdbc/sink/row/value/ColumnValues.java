@@ -301,8 +301,8 @@ public final class ColumnValues {
         if (size > 0 && text.length() > size && text.codePointCount(0, text.length()) > size) {
             throw new ValueException("is longer than the " + size + " characters that the column holds");
         }
-        // Text that fills the column gets no padding, so it may end in a blank. This test counts UTF-16 units, as H2
-        // does when it pads; the other databases count code points.
+        // Text that fills the column gets no padding, so it may end in a blank. The length is counted in UTF-16 units,
+        // since H2 pads by that measure, although the other databases count code points.
         if (column.kind() == Kind.PADDED_TEXT && text.endsWith(" ") && text.length() < size) {
             throw new ValueException("ends in a blank, which a column of type " + column.name()
                     + " can't tell from its padding; use VARCHAR");

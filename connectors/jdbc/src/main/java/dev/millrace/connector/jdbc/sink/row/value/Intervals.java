@@ -34,7 +34,7 @@ final class Intervals {
 
     private Intervals() {}
 
-    /** Returns a duration, or text for the database to read. */
+    /** Converts a value to a {@link Duration} if it has the form of one. Any other value is returned as text, which the database parses. */
     static Object fit(ColumnType column, Object value) throws ValueException {
         String text = ConnectValues.toText(value);
         if (text.length() > TimeValues.LENGTH_MAX) {

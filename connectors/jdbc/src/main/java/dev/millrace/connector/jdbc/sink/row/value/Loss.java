@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink.row.value;
 
 import dev.millrace.rows.contract.problem.Text;
 
-/** The ways in which a column may change a value without refusing it. The sink then widens the column, refuses the value in a key, or accepts the change. */
+/** The ways in which a column may silently change a value. The sink responds by widening the column, refusing a changed key, or accepting the change. */
 public enum Loss {
     ROUNDING(true, "is a binary fraction that the column rounds; widen the column, or send decimals"),
     REPEATED_HOUR(

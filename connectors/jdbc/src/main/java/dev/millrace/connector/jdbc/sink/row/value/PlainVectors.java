@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts all values of a column at once, as a vector, without creating an object for each value. It serves databases whose drivers
- * {@linkplain SqlTypes#keepsPlainValues take plain values as they are}. It accepts only values that {@link ColumnValues} would pass unchanged or simply parse,
- * and leaves all other vectors to {@link ColumnValues}.
+ * {@linkplain SqlTypes#keepsPlainValues take plain values as they are}. It converts a vector if the values need no change, or just have to be parsed from text.
+ * {@link ColumnValues} converts the values of all other vectors one by one.
  */
 public final class PlainVectors {
 

@@ -111,7 +111,7 @@ public final class TimeValues {
         return text;
     }
 
-    /** Returns whether text is a time that databases have and Java has not, such as {@code infinity} or {@code 2024-00-00}. */
+    /** Returns whether text is a date or time that some databases accept but {@code java.time} can't hold, such as {@code infinity} or {@code 2024-00-00}. */
     public static boolean isSpecial(String text) {
         return Times.isInfinite(text)
                 || BEYOND_THE_CALENDAR.matcher(text).lookingAt()
