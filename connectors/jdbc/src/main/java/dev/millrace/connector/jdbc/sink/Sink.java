@@ -48,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one task of the JDBC sink. It owns the task's database connection, retries after failures, and makes the task's requests to the worker. It lets the
+ * Runs one task of the JDBC sink. It owns the task's database connection, retries after failures, and tells the worker how to deliver records. It lets the
  * worker commit a record's offset only when the record's row is durable. Task's thread only.
  */
 public final class Sink implements TableWriter {
@@ -169,7 +169,7 @@ public final class Sink implements TableWriter {
         }
     }
 
-    /** Changes the offsets that an exactly-once sink stores in the database. Its tasks resume from these, not from the worker's committed offsets. */
+    /** Changes the offsets that an exactly-once sink stores in the database. The sink's tasks resume from the stored offsets, not from those in Kafka. */
     public static void alterOffsets(JdbcSinkConfig config, Map<TopicPartition, Long> offsets) {
         if (config.exactlyOnce()) {
             try (Database database = Database.connect(config.connection())) {
@@ -364,8 +364,8 @@ public final class Sink implements TableWriter {
             described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
             if (reports != null) {
-                // Leave out the topics whose old rows await their replacement. The sink may delete those rows without
-                // writing any record, and the report would mistake that for a user who has emptied the table.
+                // Leave out the topics whose old rows are about to be replaced. The sink may delete those rows without
+                // writing any record, and the report would then wrongly say that a user has emptied the table.
                 reports.update(ownTopics.stream()
                         .filter(topic -> !parts.replacement().hasRowsToReplace(topic))
                         .collect(Collectors.toSet()));
@@ -397,8 +397,8 @@ public final class Sink implements TableWriter {
         if (failures == 1) {
             LOG.info("The database has failed, and the sink tries again up to max.retries times: {}", reason);
         }
-        // Retry at once if an idle transaction was just ended, or if the first failed call took as long as a pause. A
-        // call that slow has probably waited for a lock, which another task may have freed by now.
+        // Retry at once if an idle transaction was just ended, or if this is the first failure and the call took as
+        // long as the retry pause. Such a slow call has probably waited for a lock, which may be free by now.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
         context.timeout(unlocked || waited ? 1 : config.retryBackoffMs());
         return new RetriableException(reason, database.failed("", failure));
@@ -420,8 +420,8 @@ public final class Sink implements TableWriter {
             partitions.reload();
             return true;
         } catch (JdbiException e) {
-            // The database still fails, so the offsets in memory may be stale. No record is written twice because of
-            // that: a batch with a stale offset fails to update the stored one, and then reloads the offsets.
+            // The database still fails, so the offsets in memory may be stale. This can't write a record twice: a
+            // transaction with a stale offset fails to update the stored offset, and the task then reloads the offsets.
             LOG.debug("offsets not reloaded: error={}", database.explain(e));
             return false;
         }

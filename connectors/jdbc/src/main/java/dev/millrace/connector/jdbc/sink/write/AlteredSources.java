@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a mirrored table within a step when its source table gets other columns or another key, so that the step can stay one transaction. After such a
- * change, the mirror sends all rows of the table again. The step therefore skips the rows that come before a topic's last change.
+ * change, the mirror sends all rows of the table again. So the step skips the records that come before a topic's last change, since their rows come again.
  *
  * <p>If the records have keys, and the change only widens a type or renames the key, the table is altered in place. For any other change of columns or key, the
  * new rows go to a staging table that then replaces the table; see {@link StagingTables}. Task's thread only.
@@ -139,9 +139,9 @@ final class AlteredSources {
     }
 
     /**
-     * Handles a record that asks for a new name for its table. The step's first such record of a topic renames the table at once. A second one begins a staging
-     * table, which gets the rows starting with the later of the two records. Returns false if that is not possible, as when the two records are in different
-     * partitions.
+     * Handles a record that asks for a new name for its table. For a topic's first such record in the step, the table is renamed at once. For a second such
+     * record, this method begins a staging table, which gets the rows from the higher of the two offsets on. Returns false if it can't begin the staging table,
+     * as when the two records are in different partitions.
      */
     private boolean rename(AlterationException alteration, SinkRecord record) {
         SinkRecord first = renamed.computeIfAbsent(record.originalTopic(), absent -> record);
@@ -235,8 +235,8 @@ final class AlteredSources {
     }
 
     /**
-     * Notes that the step has written no row for the last record of some key, by adding the record's partition to {@link Change#awaited}. A delete is ignored
-     * here, unless the change gives the source table a new key.
+     * Notes that the step has written no row for the last record of some key, by adding the record's partition to {@link Change#awaited}. If the source table
+     * keeps its key, a delete is not noted, since the mirror does not send a deleted row again.
      */
     void onUnwritten(SinkRecord record) {
         Change change = changes.get(record.originalTopic());

@@ -32,10 +32,10 @@ public final class BadRecords {
     private final JdbcSinkConfig config;
     private final @Nullable ErrantRecordReporter reporter;
 
-    /** The reported records of an unfinished batch. They are compared by identity, since workers redeliver the same objects. */
+    /** The records of an unfinished batch that are dead letters already. They are compared by identity, since a retried batch has the same objects. */
     private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The refused records that an unfinished step leaves out. They are identified by offset, since the worker creates new record objects for each attempt. */
+    /** The refused records that an unfinished step leaves out. They are identified by offset, since a restarted step, unlike a batch, gets new objects. */
     private OffsetSet leftOut = new OffsetSet();
 
     public BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
@@ -99,7 +99,7 @@ public final class BadRecords {
         leftOut = new OffsetSet();
     }
 
-    /** Reports a record, and waits for the report, so that the stored offset can't pass a record whose dead letter is lost. */
+    /** Makes a record a dead letter, and waits until the dead letter is written. Otherwise the stored offset could pass a record whose dead letter is lost. */
     void setAside(SinkRecord record, Object reason, Exception cause) {
         if (!isLeftOut(record)) {
             new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);

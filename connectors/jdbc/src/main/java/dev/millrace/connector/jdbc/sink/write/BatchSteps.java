@@ -23,12 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one batch that is not part of a step of the worker. The batch becomes one step (one transaction) if the database accepts all its rows. Otherwise it
- * becomes a series of smaller steps.
+ * Writes one batch that the worker has delivered outside a step. The batch becomes one step (one transaction) if the database accepts all its rows. Otherwise
+ * it becomes a series of smaller steps.
  *
  * <ul>
  *   <li>A batch with changes from a mirror, or with a query's deletes, should be committed as a whole. So it goes to {@link StepAttempts} first, which finds
- *       bad rows without committing a part of the batch. This is skipped while the task has waiting rows.
+ *       bad rows without committing a part of the batch. While the task has waiting rows, the batch does not go there.
  *   <li>If the database refuses a row, the step is halved again and again until that row is alone. The row's record is then a bad record.
  *   <li>If a foreign key refuses a row, the rows of that step join the {@link WaitingRows}, and are tried again later.
  *   <li>If a record needs its table altered, the step ends before that record.
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BatchSteps {
 
-    /** Ends an attempt when a step's rows must wait, but exceed the memory for waiting rows. The first rows have joined the waiting rows, the rest have not. */
+    /** Ends an attempt when the rows that must wait exceed their memory limit. The first of them have joined the waiting rows, and the others have not. */
     private static final class CrowdedException extends RuntimeException {
         private CrowdedException() {
             super("many rows wait", null, false, false);

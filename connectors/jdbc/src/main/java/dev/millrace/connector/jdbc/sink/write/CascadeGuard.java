@@ -43,8 +43,8 @@ final class CascadeGuard {
     /**
      * Blocks a delete that may be the first half of an update, and would cascade to child rows. The task then shows a problem and retries.
      *
-     * <p>Call it for tables that the sink does not upsert by a key of the source. In those tables, an update arrives as a delete and an insert, and the
-     * children must survive it. A delete is taken for half of an update if its table or a child table gets new rows together with the delete.
+     * <p>Call it for tables in which an update arrives as a delete and an insert, because the sink does not upsert by a key of the source. The child rows must
+     * survive the update. A delete counts as half of an update if its table or a child table gets new rows together with the delete.
      *
      * @param isWritten whether a table gets rows together with this delete
      */
@@ -69,11 +69,11 @@ final class CascadeGuard {
 
     /**
      * Handles a delete that comes from neither a mirror nor a query. At a table's first such delete, it warns if the delete may cascade to a table that this
-     * sink writes. The cascade could remove a child row that is about to get a new parent, by a record that waits or is in another partition. The database does
-     * not refuse a cascading delete, so the delete does not wait for that record.
+     * sink writes. The cascade could remove a child row before an unwritten record gives that child a new parent. The sink makes a delete wait if a foreign key
+     * refuses it, but a cascading key refuses no delete.
      *
-     * <p>Delaying the delete would be no remedy. A source may rely on the cascade and send no deletes for the children. A late cascade would then take rows that
-     * were written after the delete.
+     * <p>The sink does not delay such a delete either. A source may rely on the cascade and send no deletes for the children. A late cascade would then remove
+     * child rows that were written after the delete.
      */
     void onPlainDelete(TableName table) {
         if (!withPlainDeletes.contains(table)) {
@@ -95,9 +95,9 @@ final class CascadeGuard {
     }
 
     /**
-     * Checks the deletes among rows that may be only a part of a source's transaction. A cascade is risky there, since a later part may insert the deleted row
-     * again, or give its children another parent. A delete that may be half of an update goes to {@link #requireNoCascade}. Any other delete that cascades only
-     * causes a warning, once for each task.
+     * Checks the deletes among rows that may be only a part of a source's transaction. A cascade could lose child rows there, since a later part may insert the
+     * deleted row again, or give its children another parent. {@link #requireNoCascade} blocks a cascading delete that may be half of an update. Other
+     * cascading deletes are allowed, and the task warns at the first of them.
      */
     void checkPart(List<Item> items) {
         List<SinkRow> rows = Item.rows(items);

@@ -26,7 +26,7 @@ public record ForeignValues(Database database, TableName table) {
             Pattern.compile("(?i)(-?[\\d.]+|true|false|null|[\\w &]*('[^']*')+)(::[\\w .,\"()\\[\\]]+)?");
 
     /**
-     * Returns a description of the first data of other writers that it finds, for use in a message; empty if there is none.
+     * Looks for data of other writers, and describes the first find for use in a message. Returns empty if there is no such data.
      *
      * @param columns the table's columns that the sink does not fill
      */

@@ -61,8 +61,8 @@ final class InterimRows {
     }
 
     /**
-     * Returns the changes that free a stored row's unique values for other rows. The row is deleted if its upsert will restore all its columns, and no foreign
-     * key refers to its table. Otherwise each column of a unique index gets a temporary value, where {@link #mayChange} allows it.
+     * Returns the changes that free a stored row's unique values for other rows. If the row's upsert will restore all its columns, and no foreign key refers to
+     * its table, the change is a delete. Otherwise the changes give a temporary value to each column of a unique index for which {@link #mayChange} holds.
      *
      * @param inAnyColumn whether to change the columns outside unique indexes too
      */
@@ -91,8 +91,8 @@ final class InterimRows {
     }
 
     /**
-     * Returns an update that takes a row's value out of one column, with its alternatives. The values to try are, in this order: null, an unused value, and for
-     * a whole number that value with the other sign. There are several, since a CHECK constraint or a NULLS NOT DISTINCT index may refuse some.
+     * Returns an update that overwrites one column of a row with a temporary value. It tries null first, then an unused value, and then, for a whole number,
+     * the negation of that value. The alternatives are needed since a CHECK constraint or a NULLS NOT DISTINCT index may refuse a value.
      */
     private List<Choice> freeing(SinkRow row, TableColumn column) {
         Object unused = unusedValue(column);

@@ -182,7 +182,7 @@ final class KeySearch {
         }
     }
 
-    /** Updates a GENERATED ALWAYS AS IDENTITY column in the rows where it differs. This changes the search's condition, so call it last. */
+    /** Updates a GENERATED ALWAYS AS IDENTITY column where its stored value differs from the row's. This extends the WHERE clause, so call it last. */
     void renumber(TableColumn column, List<SinkRow> rows) throws SQLException {
         String name = dialect.quote(column.name());
         int index = target.indexOf(column.name());

@@ -22,9 +22,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces a transaction's changes from a mirror or a query to the last change of each key, and puts them in an order that foreign keys allow. Readers can't
- * miss the dropped versions of a row, since they don't see the states within a transaction. The reduction saves statements: a table needs one for its deletes
- * and one for its upserts, however often the two alternate in the topic.
+ * Reduces a transaction's changes from a mirror or a query to the last change of each key, and puts them in an order that foreign keys allow. Dropping a row's
+ * earlier versions makes no difference to readers, who don't see the states within a transaction. The reduction saves statements: a table needs one statement
+ * for its deletes and one for its upserts, however often the two alternate in the topic.
  */
 final class NetChanges {
 
@@ -52,7 +52,7 @@ final class NetChanges {
         foreignKeys.forget();
     }
 
-    /** Returns whether a delete that may cascade comes before an insert or update. The cascade could remove child rows that the later row keeps or moves. */
+    /** Returns whether a delete that may cascade comes before an insert or update. The cascade could remove child rows that the later write still needs. */
     boolean cascadesBeforeWrite(List<SinkRow> rows) {
         return rows.stream()
                 .dropWhile(row ->

@@ -45,7 +45,7 @@ final class OrderedStep {
 
     /**
      * After this many consecutive rounds without progress, the next rank begins despite refused rows. If there is no next rank, those rows get a final try. The
-     * limit is more than 1, since a row may be refused twice before interim rows have made room for it.
+     * limit is more than 1, since a row may be refused twice before interim rows have freed the unique values that it needs.
      */
     private static final int FUTILE_ROUNDS_MAX = 3;
 
@@ -122,8 +122,8 @@ final class OrderedStep {
         this.parts = parts;
         this.interim = new InterimRows(parts.database().catalog(), parts.foreignKeys());
         this.replacesByKey = parts.config().rowRules().replacesByKey();
-        // This attempt skips superseded versions of a row, and the version that it keeps may prove bad. If the step
-        // does not end at a position, the table must then get the last good version, so the attempt must start over.
+        // A step that does not end at a position must write a row's last good version. This attempt skips superseded
+        // versions, so it must start over if the version that it has kept proves bad.
         this.needsAllRows = !owner.isAtPosition();
         parts.net().forget();
     }
@@ -149,10 +149,10 @@ final class OrderedStep {
 
     /**
      * Handles a record that needs its table altered, and always throws. If the step ends at a position, and the table can be adapted within the step, the
-     * exception has the records converted again. Otherwise the exception splits the step.
+     * exception makes the caller convert the records again. Otherwise the exception splits the step.
      *
-     * <p>A source sends all rows of a table again after such a change. Adapting the table within the step needs all those rows, and a step that does not end at
-     * a position may lack some.
+     * <p>The position matters because the source sends all rows of the table again after such a change, and the adapted table needs all of them. A step that
+     * does not end at a position may lack some of these rows.
      */
     private void follow(SinkRecord record, AlterationException alteration) {
         boolean staysWhole = owner.isAtPosition() && parts.replacement().follow(record, alteration);
@@ -408,7 +408,7 @@ final class OrderedStep {
         return refusal;
     }
 
-    /** Returns whether a later round should try a refused row again, and if so, makes room for the row. Throws if the step must be split or retried. */
+    /** Returns whether a later round should retry a refused row, and if so, tries to remove the conflict. Throws if the step must be split or retried. */
     private boolean mayPassLater(SinkRow row, Refusal refusal) {
         if (!refusal.byForeignKey() && !refusal.byUniqueKey()) {
             return false;

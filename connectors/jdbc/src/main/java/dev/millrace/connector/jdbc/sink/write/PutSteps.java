@@ -18,7 +18,7 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the batches that are not part of a step of the worker, and groups them into steps (transactions) of its own. Kafka's worker has no steps, so all its
+ * Writes the batches that the worker delivers outside a step, and groups them into steps (transactions) of its own. Kafka's worker has no steps, so all its
  * batches come here. Millrace's worker delivers such batches for topics without positions, and after a step was split.
  *
  * <p>Under load, several batches make one step, and the next step is gathered while the database commits the previous one. If such a step fails, this class

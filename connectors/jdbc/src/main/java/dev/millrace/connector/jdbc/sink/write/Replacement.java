@@ -47,7 +47,7 @@ public final class Replacement {
 
     private Map<String, RowsToReplace.Header> toReplace = Map.of();
 
-    /** The topics whose first new row the present step has met. A topic also counts as seen once another topic has a new row for a table with its old rows. */
+    /** The topics whose first new row the present step has met. If topics A and B share a table, a new row of A also adds B, if B has old rows there. */
     private final Set<String> seen = new HashSet<>();
 
     /** The topics whose old rows this step deletes. Such a topic is also in {@link #undeleted} until the present attempt has deleted its old rows. */
@@ -76,7 +76,10 @@ public final class Replacement {
         this.transactions = new Transactions(database, batchSize);
     }
 
-    /** Finishes the table swaps of the last step if it was committed, and discards them otherwise. Returns the topics that have rows to replace. */
+    /**
+     * Settles the last step's staging tables: they replace their tables if the step was committed, and are discarded otherwise. Then forgets that step, and
+     * returns the topics that have rows to replace.
+     */
     Set<String> reload() {
         if (store != null) {
             stagingTables.settle(table -> true);
@@ -142,8 +145,8 @@ public final class Replacement {
     }
 
     /**
-     * Finishes the swaps of the committed step's staging tables. It then prepares each swapped table as if for its first record, since preparing a table
-     * creates the index for its key.
+     * Lets the committed step's staging tables replace their tables. It then calls {@link RowMaker#prepare} with the records in {@link #firstRows}, since that
+     * call creates the index for a table's key.
      */
     void afterCommit() {
         List<SinkRecord> examples = List.copyOf(firstRows);

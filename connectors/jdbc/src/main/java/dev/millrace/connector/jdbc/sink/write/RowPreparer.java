@@ -83,7 +83,7 @@ public final class RowPreparer {
     /**
      * Converts records to rows, and throws unless all of them fit their tables. A block of columnar records is converted as a whole where that is possible.
      *
-     * @param isAtPosition whether the records' step ends at a position. If a source sends all rows of a table again, such a step has all of them
+     * @param isAtPosition whether the records' step ends at a position, and so includes all the rows that a source sends again after a table has changed
      * @throws RowException for the first record that can't be converted
      * @throws AlterationException for the first record that needs its table altered
      */
@@ -93,7 +93,7 @@ public final class RowPreparer {
         try {
             for (SinkRecord record : records) {
                 items.add(itemOf(record, isAtPosition));
-                // The first row has prepared the table, so the whole block can be converted at once.
+                // Converting the first record has prepared the table, so the whole block can now be converted at once.
                 if (items.size() == 1
                         && items.getFirst().row() != null
                         && records instanceof ColumnarSinkRecords columns
@@ -128,7 +128,7 @@ public final class RowPreparer {
     }
 
     /**
-     * Converts records of which some may not fit their tables. A column grows where a value needs it.
+     * Converts records to rows, and reports the records that don't fit their tables to the callbacks. It widens a column if a value needs that.
      *
      * @param onAlteration takes each record that needs its table altered. That record and the later ones of its partition get no item
      * @param onBad takes each record that can't be converted, except for the deletes that {@link #isDeleteOfSource} lets the sink drop
@@ -236,8 +236,8 @@ public final class RowPreparer {
     }
 
     /**
-     * Returns whether the record of a refused row is a bad record. It is, unless it is a delete that {@link #isDeleteOfSource} lets the sink drop. Before it
-     * decides, this method tries to make the table accept the row: by making a column nullable, widening a column, or dropping a constraint.
+     * Tries to make the table accept a refused row, by making a column nullable, widening a column, or dropping a constraint. If none of these applies, it
+     * returns true to say that the record is bad, or false for a delete that {@link #isDeleteOfSource} lets the sink drop.
      *
      * @throws TablesChangedException if a table has changed, so that the row is tried again
      */
@@ -256,8 +256,8 @@ public final class RowPreparer {
     }
 
     /**
-     * Checks after a failure whether a table's definition has changed since the sink has read it, and throws {@link TablesChangedException} if so. It asks the
-     * database at most once for each conversion of a batch, or each call of {@link #allowTableCheck}.
+     * Checks after a failure whether a table's definition has changed since the sink has read it, and throws {@link TablesChangedException} if so. After one
+     * check, further calls do nothing until the next batch is converted or {@link #allowTableCheck} is called.
      */
     void checkTables() {
         if (!tablesChecked) {

@@ -65,9 +65,8 @@ final class RowStatements {
     private volatile boolean isNetted;
 
     /**
-     * The {@link LongTransaction} in which the last rows were sent; null if they were sent outside one, or after a failure. Its locks keep others from
-     * altering the tables that it has written. So while further rows go to the same transaction, the bulk writer need not read those tables' definitions
-     * again.
+     * The {@link LongTransaction} in which the last rows were sent; null if they were sent outside one, or after a failure. The transaction's locks keep others
+     * from altering the tables that it has written. So the bulk writer need not read those tables' definitions again for further rows of that transaction.
      */
     private volatile @Nullable LongTransaction continued;
 

@@ -104,7 +104,7 @@ public record SinkParts(
         }
     }
 
-    /** Runs a transaction. After a failure that is not transient, it checks whether a table was altered meanwhile, and throws if so. */
+    /** Runs a transaction. After a failure that is not transient, it throws {@code TablesChangedException} instead if a table was altered meanwhile. */
     @Nullable
     Refusal checkingTables(Supplier<@Nullable Refusal> transaction) {
         try {

@@ -70,7 +70,7 @@ public final class StepAttempts {
         return step != null;
     }
 
-    /** Returns whether the open step comes from the worker and ends at a position, unlike a {@link HeldStep}. */
+    /** Returns whether the open step ends at a position. The worker's steps do, and a {@link HeldStep} does not. */
     boolean isAtPosition() {
         return !(step instanceof HeldStep);
     }
@@ -193,7 +193,8 @@ public final class StepAttempts {
 
     /**
      * Returns the records of a batch that are not written yet. Gives the attempt up if one of the batch's partitions has waiting rows or a stale stored offset.
-     * It checks again after it has left records out, since those records may reveal that a stored offset belongs to an earlier topic of the same name.
+     * If any records count as written, it repeats that check, since those records may reveal that the stored offset belongs to an earlier topic of the same
+     * name.
      */
     List<SinkRecord> fresh(List<SinkRecord> batch) {
         if (!parts.partitions().areRegular(batch)) {

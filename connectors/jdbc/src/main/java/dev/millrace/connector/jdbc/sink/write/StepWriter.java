@@ -26,7 +26,7 @@ public final class StepWriter {
      */
     private static final int BUFFERS_PER_MEMORY = 3;
 
-    /** The bytes in the write buffers of all tasks in this worker. While they reach {@link #heldBytesMax}, tasks send their rows instead of gathering more. */
+    /** The bytes in the write buffers of all tasks in this worker. At {@link #heldBytesMax} or above, tasks send their rows instead of gathering more. */
     private static final AtomicLong HELD_BYTES = new AtomicLong();
 
     private final SinkParts parts;

@@ -38,7 +38,7 @@ public final class Transactions {
         }
     }
 
-    /** Starts work in a transaction of its own, or in an open one. */
+    /** Decides where work runs: in a new transaction, or in one that is already open. */
     interface Scope {
         Database.Running start(HandleConsumer<SQLException> work);
     }

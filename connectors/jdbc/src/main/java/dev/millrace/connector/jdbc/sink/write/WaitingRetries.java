@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the rows that wait for a foreign key, or sets them aside. Task's thread only. */
 public record WaitingRetries(SinkParts parts) implements WaitingWriter {
 
-    /** Writes the waiting rows that their foreign keys allow by now, and sets aside the rows that have waited too long. */
+    /** Writes the waiting rows that no foreign key refuses any more, and sets aside the rows that have waited too long. */
     public void run() {
         parts.rows().allowTableCheck();
         try {

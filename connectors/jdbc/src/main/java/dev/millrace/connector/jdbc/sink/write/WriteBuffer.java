@@ -104,8 +104,8 @@ final class WriteBuffer {
     }
 
     /**
-     * Returns the move that takes the stored offsets past all buffered records; nothing is stored yet. For a {@link Block}, the last record is enough to find
-     * the new offset.
+     * Returns the change of the stored offsets that takes them past all buffered records, without storing it yet. For a {@link Block}, the last record is
+     * enough to find the new offset.
      */
     Partitions.Move moveIn(Partitions partitions) {
         List<SinkRecord> ends = new ArrayList<>();
