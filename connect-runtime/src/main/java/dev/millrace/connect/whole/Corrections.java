@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Reads ahead in a partition to find the correction of a row that a mirror has sent and the target has refused. A correction is a later record with the same
  * key. Once one is found, the sink reads its input again, and skips the records that later records supersede.
  *
- * <p>Only records that are written outside a step need this search. In both of the following cases, the skipped rows and their corrections fall into one
- * transaction of the target, so readers don't see a state in which a skipped row is missing. If the topic has no positions, all source transactions up to the
- * correction are written together. If the sink's writer has split a step into several transactions, {@link SinkSteps} begins another step, which includes the
- * correction. Task's thread only.
+ * <p>The search is needed when the refused row was written outside a step, which happens in two cases. In the first, the topic has no positions; all source
+ * transactions up to the correction are then written together. In the second, the sink's writer has split a step into several transactions; {@link SinkSteps}
+ * then begins another step, which includes the correction. Either way, one transaction of the target covers both a skipped row and its correction, so readers
+ * don't see a state in which the row is missing. Task's thread only.
  */
 public final class Corrections {
 
@@ -34,8 +34,8 @@ public final class Corrections {
     }
 
     /**
-     * Limits the memory for the keys that a search watches. Besides the refused row's key, a search watches the keys of the rows after it, since one statement
-     * in the source may correct thousands of rows.
+     * Limits the memory for the keys that a search watches. Besides the refused row's key, a search watches the keys of the rows after it. One statement in the
+     * source may correct thousands of rows, and each of them would otherwise need a search of its own.
      */
     private static final int WATCHED_BYTES_MAX = 16 << 20;
 
@@ -46,7 +46,7 @@ public final class Corrections {
         final TopicPartition partition;
         final long start;
 
-        /** The records that a later one with the same key replaces. Bit 0 is the record at {@link #start}. */
+        /** Has a bit set for each record that is followed by a record with the same key. Bit 0 stands for the record at {@link #start}. */
         final BitSet superseded = new BitSet();
 
         Map<ByteBuffer, Long> lastOffsets = new HashMap<>();

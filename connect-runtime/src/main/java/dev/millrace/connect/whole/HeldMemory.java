@@ -11,7 +11,7 @@ public final class HeldMemory {
 
     /**
      * The least size of an {@linkplain #addAllowances allowance} for reading ahead. It is a few batches, because a sink must buffer a full batch before it can
-     * begin a step whose end is not known yet. If a quarter of {@link #bytesMax} is less than this size, an allowance is that quarter.
+     * begin a step whose end is not known yet. This minimum does not apply if it exceeds a quarter of {@link #bytesMax}, which is the largest allowance.
      */
     private static final long AHEAD_BYTES_MIN = 4 * SinkBuffers.BATCH_BYTES;
 
@@ -32,7 +32,7 @@ public final class HeldMemory {
         allowances.addAndGet(difference);
     }
 
-    /** Returns whether a source batch must be split for lack of memory. A small one stays whole, even while other sinks fill the memory. */
+    /** Returns whether a source batch must be split because the memory is full. A source batch of up to 1/16 of the memory stays whole even then. */
     boolean refuses(long sourceBatchBytes) {
         return used.get() > bytesMax && sourceBatchBytes > bytesMax / 16;
     }

@@ -41,8 +41,8 @@ public final class OpenStep implements SinkStep {
     }
 
     /**
-     * Returns whether a record is to be delivered in this pass. Call it after the record has passed the transformations. If the writer has restarted the step,
-     * this method also notes the keys of the records in the new attempt's first pass, for {@link #isSuperseded}.
+     * Returns whether a record is to be delivered in this pass. Call it after the record has passed the transformations. In the first pass after the writer has
+     * restarted the step, this method also notes the record's key, which {@link #isSuperseded} needs.
      */
     public boolean takes(SinkRecord record) {
         if (keys != null && due == null) {

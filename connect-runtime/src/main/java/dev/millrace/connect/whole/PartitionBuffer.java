@@ -70,7 +70,7 @@ final class PartitionBuffer {
         this.partition = partition;
     }
 
-    /** Buffers a record. A header that equals one of the previous record is shared with that record, since headers take most of a small record's memory. */
+    /** Buffers a record. Where it has the same header as the previous record, both share one object, since headers take most of a small record's memory. */
     void add(ConsumerRecord<byte[], byte[]> record, Corrections corrections) {
         Header[] headers = record.headers().toArray();
         long size = length(record.key()) + length(record.value());
@@ -158,8 +158,8 @@ final class PartitionBuffer {
     }
 
     /**
-     * Parks this buffer: the partition's further records are not taken until {@link #resume} is called. The newest records are dropped until about
-     * {@code keptBytes} remain, and are read again later. One record beyond that size stays, so that the buffer still shows which source batch comes next.
+     * Parks this buffer: it takes no further records until {@link #resume} is called. Its newest records are dropped, to be read again later, until about
+     * {@code keptBytes} remain. The record that crosses that limit is kept, so that the buffer still shows which source batch comes next.
      */
     void park(long keptBytes) {
         Run run = runs.getLast();

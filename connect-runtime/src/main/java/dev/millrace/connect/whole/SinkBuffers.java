@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns a sink task's buffers, one for each assigned partition. They hold the records that the consumer has returned and that are not due yet.
+ * Owns a sink task's buffers, one for each assigned partition. They hold the records that the consumer has returned, until those are due for delivery.
  *
  * <p>A buffer is either <em>stepped</em> or <em>plain</em>. The stepped buffers belong to the topics that are delivered in steps: this class releases their
  * records up to the end offsets that {@link SinkSteps} has chosen. All other buffers are plain, and {@link WholeTransactions} decides when their records are
@@ -34,7 +34,7 @@ public final class SinkBuffers {
 
         void seek(TopicPartition partition, long offset);
 
-        /** Returns polled records as a {@link FetchedBlock} if they are one, and else unchanged. */
+        /** Returns the {@link FetchedBlock} that holds exactly these polled records; the given list if there is no such block. */
         default List<ConsumerRecord<byte[], byte[]>> unwrap(
                 TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
             return records;
@@ -43,7 +43,7 @@ public final class SinkBuffers {
         /** Returns whether the connector has paused a partition. A source batch is delivered without waiting for a paused partition. */
         boolean isPaused(TopicPartition partition);
 
-        /** Returns null if the brokers don't answer. */
+        /** Returns the high watermark of each partition; null if the brokers don't answer. */
         @Nullable
         Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions);
     }
@@ -89,8 +89,8 @@ public final class SinkBuffers {
     }
 
     /**
-     * Returns how many bytes each buffer of one kind may read ahead. The plain buffers share one allowance of the worker's memory, and the stepped buffers
-     * another. The task takes its allowances only here, so a sink that does not use its buffers takes none.
+     * Returns how many bytes each buffer in {@code kind} may read ahead. The plain buffers share one allowance of the worker's {@link HeldMemory}, and the
+     * stepped buffers share another. The task claims its allowances in this method, so that a sink that does not use its buffers claims none.
      */
     long shareOf(Collection<PartitionBuffer> kind) {
         setAllowances((plain.isEmpty() ? 0 : 1) + (stepped.isEmpty() ? 0 : 1));

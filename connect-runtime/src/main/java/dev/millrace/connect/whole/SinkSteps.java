@@ -28,7 +28,7 @@ public final class SinkSteps {
         /** Seeks back in a partition, and drops its records that are buffered but not delivered. */
         void seek(TopicPartition partition, long offset);
 
-        /** Pauses these partitions for the open step, and lifts that pause from all others. */
+        /** Pauses these partitions while the step is open. Partitions that an earlier call has paused are released if they are not in this set. */
         void hold(Set<TopicPartition> partitions);
 
         /** Returns whether the task has all partitions of the matching topics that it expects; false while it still waits for some to be assigned. */
@@ -57,8 +57,8 @@ public final class SinkSteps {
     private static final long WAIT_MS_MAX = 10;
 
     /**
-     * After this many waits for a position in a row, the task spends its waiting time in the consumer's poll instead. It otherwise polls with a timeout of 0,
-     * and a consumer that is only polled that way may never finish a rebalance.
+     * After this many consecutive waits for a position, the task waits inside the consumer's poll instead. While the task waits for positions, it polls with a
+     * timeout of 0, and a consumer that gets no longer timeout may never finish a rebalance.
      */
     private static final int WAITS_MAX = 50;
 
@@ -445,7 +445,7 @@ public final class SinkSteps {
      */
     public long onFailure(long nowMs) {
         if (step != null || phase == Phase.IN_PARTS) {
-            // The next attempt takes later records too: they may correct the refused row, or bring its parent.
+            // Let the next attempt include newer records: they may correct the refused row, or bring its parent.
             replaced.lookAgain();
         }
         if (step == null) {
@@ -478,10 +478,7 @@ public final class SinkSteps {
         return failedEnds != null;
     }
 
-    /**
-     * Returns whether a step has failed, and no position was announced beyond the one that it was to reach. A retry would then have no later records that could
-     * correct the failure.
-     */
+    /** Returns whether a step has failed, and its goal is still the newest position. A retry would then get no newer records that could fix the failure. */
     public boolean hasFailedAtNewest() {
         return failedEnds != null
                 && failedEnds.equals(goals.positions().newest(goals.topics()).ends());

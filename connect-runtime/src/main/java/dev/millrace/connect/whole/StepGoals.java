@@ -185,9 +185,9 @@ final class StepGoals {
     }
 
     /**
-     * Returns the end offsets for a step that begins before its position is announced. A partition gets the end {@code Long.MAX_VALUE} if its end in
-     * {@code reached} is the last one that its mirror or job has announced. All further records of that partition belong to the next position of that mirror or
-     * job. The other partitions are left out.
+     * Returns the end offsets for a step that begins before its position is announced. A partition is included if {@code reached} already has the last end that
+     * the partition's mirror or job has announced for it. The partition's further records then belong to the next position of that mirror or job, so its end
+     * offset is {@code Long.MAX_VALUE}. All other partitions are left out.
      *
      * <p>Replaced topics are left out in any case. The step that replaces their rows may lock out the target's readers, so it must not stay open while it waits
      * for a position.

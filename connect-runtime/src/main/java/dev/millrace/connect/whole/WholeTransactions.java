@@ -184,10 +184,10 @@ final class WholeTransactions {
         if (!buffer.runs.isEmpty()) {
             return buffer.runs.size() == 1 && buffer.startsWith(sourceBatch);
         }
-        // The buffer is empty, so judge by the partition's last polled record. If a mirror wrote that record, the
-        // partition may continue this source batch if it is the same mirror. If no mirror wrote it, the topic's source
-        // may have become a mirror since. That possibility is ruled out if the record is recent enough: it arrived in
-        // the turn of the task's loop that looked up the watermarks, or later.
+        // The buffer is empty, so judge by the partition's last polled record. If no mirror wrote that record, the
+        // topic's source may have become a mirror since, so the partition may continue the source batch. This is ruled
+        // out if the record arrived in the turn that looked up the watermarks, or later. If a mirror wrote the record,
+        // the partition may continue a source batch of that mirror.
         return !input.isPaused(buffer.partition)
                 && (buffer.mirror == null
                         ? buffer.arrivalTurn < limits.turn()

@@ -86,8 +86,8 @@ public final class KeyLogs {
     static final int CHANGES_PER_ROW = 4_096;
 
     /**
-     * A small log is compacted when it has more than 200 rows. A long log costs more to rewrite, so the limit grows by one row for every 200 changes. For
-     * example, a log with 100,000 changes may have 700 rows.
+     * A log is compacted when it has more than 200 rows plus one row for every 200 changes. For example, a log with 100,000 changes may have 700 rows. The
+     * limit grows with the changes because a log with many changes costs more to rewrite.
      */
     private static final int ROWS_PER_COMPACTION = 200;
 
@@ -260,8 +260,9 @@ public final class KeyLogs {
     }
 
     /**
-     * Seals, that is, closes for good, this connector's logs whose origin matches {@code isGone}. Call it when a topic was recreated, or a partition is written
-     * again from its beginning. The target rows whose keys are in a sealed log may be deleted later, unless a present topic has written those keys again.
+     * Seals this connector's logs whose origin matches {@code isGone}, so that they take no more changes. Call it when a topic was recreated, or a partition is
+     * written again from its beginning. The sink may later delete the target rows whose keys are in a sealed log. It keeps a row if a topic that exists now has
+     * written the row's key again.
      */
     void seal(Predicate<Origin> isGone) {
         invalidate();
@@ -288,8 +289,8 @@ public final class KeyLogs {
     }
 
     /**
-     * Stores, for each of these topic ids, a checksum of the settings that select the topic's rows. Only topics with a key log get a checksum, and the stored
-     * checksums of all topics without a log are deleted.
+     * Stores {@code checksum} for each of these topic ids that has a key log. The checksum covers the settings that select the topics' rows. This method also
+     * deletes the stored checksum of any topic that no longer has a key log.
      */
     public void noteInput(Set<String> topicIds, long checksum) {
         Map<String, Long> stored = inputs();

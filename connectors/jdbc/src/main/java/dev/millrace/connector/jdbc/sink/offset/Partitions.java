@@ -53,7 +53,7 @@ public final class Partitions {
         private final Map<TopicPartition, @Nullable StoredOffset> from = new HashMap<>();
         private final Map<TopicPartition, StoredOffset> moved;
 
-        /** @param covered the batches with all records that the offsets move past; null if {@code done} and {@code later} already list all those records */
+        /** @param covered all records that the offsets move past, in batches; null if {@code done} and {@code later} already list all those records */
         private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
             progress.split(done, ending, afterStored);
             progress.split(later, beforeStored, beginning);
@@ -151,7 +151,7 @@ public final class Partitions {
 
     private final Map<TopicPartition, Optional<StoredOffset>> offsetsBeforeStep = new HashMap<>();
 
-    /** The topics that were recreated with fewer partitions, where the sink had written keyless rows from one of the partitions that are now missing. */
+    /** The topics that were recreated with fewer partitions, and now lack a partition from which the sink had written rows without a key. */
     private final Set<String> shrunk = new HashSet<>();
 
     /** The stored state of the connector's partitions that this task does not have, as of the last {@link #reload()}. */
@@ -221,11 +221,11 @@ public final class Partitions {
     /**
      * Returns the stored state of a partition, or a substitute that keeps {@link Restarts} from duplicating rows without a key.
      *
-     * <p>After a topic is recreated, {@link Restarts} compares each partition's first records with the digest stored for that partition, and skips them if they
-     * match. But the recreated topic may spread its records differently over its partitions, and records that the table already has would then be written
-     * again. This method sees that risk in two cases, provided that the old topic has written rows without a key: this partition has no stored offset, or the
-     * topic is in {@link #shrunk}. It then returns an offset of the old topic without its digest. {@link Restarts} can't compare without a digest, so it fails
-     * the task, unless the table is empty or the new records have keys.
+     * <p>After a topic is recreated, {@link Restarts} skips each partition's first records if they match the digest stored for that partition. But the new
+     * topic may spread its records differently over its partitions, so records that the table already has could be written again. That risk exists if the old
+     * topic has written rows without a key, and either this partition has no stored offset or the topic is in {@link #shrunk}. The substitute is then an offset
+     * of the old topic with its digest removed. {@link Restarts} can't compare without a digest, so it fails the task, unless the table is empty or the new
+     * records have keys.
      */
     private Stored storedOf(TopicPartition partition, Map<TopicPartition, Stored> all, @Nullable String topicId) {
         Stored own = all.getOrDefault(partition, Stored.NOTHING);
@@ -331,7 +331,7 @@ public final class Partitions {
     /**
      * Prepares to move the stored offsets past batches in which no record has waited for a foreign key.
      *
-     * @param ends the last record of each partition, and perhaps others
+     * @param ends records from {@code batches}, which must include the last record of each partition
      */
     public Move movePast(List<SinkRecord> ends, List<List<SinkRecord>> batches) {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(ends, List.of(), batches);
@@ -386,7 +386,7 @@ public final class Partitions {
     }
 
     /**
-     * Returns the seeks that the worker must make after a batch. Before that, it forgets the waiting records that are no longer in their topics, and lets
+     * Returns the seeks that the worker must make after a batch. This method first forgets the waiting records that are no longer in their topics, and lets
      * {@link Restarts} decide how the partitions with a {@link StaleOffset} continue.
      */
     public Map<TopicPartition, Long> endBatch() {

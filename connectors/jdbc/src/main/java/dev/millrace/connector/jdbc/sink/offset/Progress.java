@@ -66,8 +66,8 @@ public final class Progress {
         Reading reading = Reading.NORMAL;
 
         /**
-         * The offset to rewind to if the database has no usable stored offset. It is 0, unless the partition was opened without a stored offset and read from
-         * the worker's offset. In that case, it is the offset of the first accepted record.
+         * The offset to rewind to if the database has no usable stored offset. As a rule, it is 0. But if the partition had no stored offset when it was
+         * opened, and reading began at the worker's offset, this field is the offset of the first accepted record.
          */
         long start = NONE;
 
@@ -182,7 +182,7 @@ public final class Progress {
         }
     }
 
-    /** Adopts the offsets that a transaction has stored. The records in {@code beforeStored} have been delivered again, so they no longer count as unread. */
+    /** Adopts the offsets that a transaction has stored. The records in {@code beforeStored} have arrived again, so they leave the set {@code unread}. */
     void moved(Map<TopicPartition, StoredOffset> to, List<SinkRecord> beforeStored) {
         to.forEach((partition, stored) -> state(partition).stored = stored);
         beforeStored.forEach(record -> state(partition(record)).unread.remove(record.originalKafkaOffset()));
@@ -282,8 +282,8 @@ public final class Progress {
     }
 
     /**
-     * Returns the cause if a record shows that the stored offset is stale; else null. A record beyond the expected offset is no sign of staleness, since
-     * compaction may have removed the records in between.
+     * Returns the cause if a record shows that the stored offset is stale; else null. If the first record has a higher offset than the one at which reading
+     * started, that is no sign of staleness, since compaction may have removed the records in between.
      */
     private static StaleOffset.@Nullable Cause staleness(SinkRecord record, PartitionState state) {
         StoredOffset stored = state.stored;

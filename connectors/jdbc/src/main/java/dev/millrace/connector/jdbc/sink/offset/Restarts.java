@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Decides how a partition with a {@link StaleOffset} continues, for example after its topic was deleted and recreated. This class never deletes rows of the
  * target table.
  *
- * <p>The partition is written again from its beginning in two cases in which that can't duplicate rows. Either its records have keys, or its table is empty and
- * its topic may have been recreated. Otherwise the partition's first records are compared with the stored digest (a count and checksum) of the written records.
- * If they match, writing continues after them. If they differ, or can't be compared, the task fails.
+ * <p>The partition is written again from its beginning if that can't duplicate rows. There are two such cases: (1) its records have keys; (2) its table is
+ * empty, and its topic may have been recreated. Otherwise the partition's first records are compared with the stored digest (a count and checksum) of the
+ * written records. If they match, writing continues after them. If they differ, or can't be compared, the task fails.
  */
 final class Restarts {
 
@@ -174,9 +174,9 @@ final class Restarts {
             }
         }
         if (!topicIds.isEmpty()) {
-            // These topics start over although their records have no keys, as when their table is empty. Remove the old
-            // offsets of their other partitions too. Otherwise those partitions would later find rows in the table, and
-            // could not start over.
+            // These topics have records without keys, so as a rule they may start over only while their table is empty.
+            // Remove the old offsets of all their partitions now, not just of those found stale so far. Otherwise the
+            // remaining partitions would later find rows in the table, and could not start over.
             offsets.read().forEach((partition, stored) -> {
                 if (Objects.requireNonNull(stored.offset()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
                     removed.put(partition, null);

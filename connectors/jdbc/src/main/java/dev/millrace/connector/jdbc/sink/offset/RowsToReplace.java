@@ -148,7 +148,7 @@ public final class RowsToReplace {
                         handle -> handle.execute(dialect.insert(store, columns), owner, topic, number, 0L, text)));
     }
 
-    /** Returns the number of a table's committed rows if every one of them is in the topic's list of rows to replace; else an empty result. */
+    /** Returns how many committed rows a table has, provided that the topic's list of rows to replace includes all of them; else an empty result. */
     public OptionalLong countIfAll(String topic, Header header, Catalog.Table table) {
         var listed = new AtomicLong();
         long all = find(topic, header, table, deletes -> listed.addAndGet(deletes.size()));

@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * transactions fail.
  *
  * <p>The stored offset may move past a record that is not written yet because it waits for a foreign key. Each such record gets its own row in the table of
- * offsets, with {@code TOPIC/OFFSET} in the topic column, for example {@code orders/42}. The transaction that finally writes the record deletes that row, so a
- * waiting record too is written exactly once.
+ * offsets, with {@code TOPIC/OFFSET} in the topic column, for example {@code orders/42}. The transaction that finally writes the record deletes that row, so
+ * the record can't be written a second time.
  */
 public final class SinkOffsets {
 
@@ -59,8 +59,8 @@ public final class SinkOffsets {
      * The state of a partition in the database.
      *
      * @param offset null if no offset is stored for the partition
-     * @param waiting the offsets before the stored offset whose records are not written
-     * @param otherTable the table that has the records before the stored offset, if the settings name another
+     * @param waiting the offsets of the records that lie before the stored offset but still wait for a foreign key
+     * @param otherTable the table to which the records before the stored offset were written, if the settings now name a different table; else null
      */
     record Stored(
             @Nullable StoredOffset offset,
@@ -219,7 +219,7 @@ public final class SinkOffsets {
         return columns.subList(0, 3);
     }
 
-    /** Returns the table of offsets as the place for {@link TableNotes}; null if it lacks a column for their text. */
+    /** Returns the table of offsets as the place for {@link TableNotes}; null if the table has no {@link #OPTIONAL} column to hold the notes' text. */
     public TableNotes.@Nullable Store notesStore() {
         return columns.size() > REQUIRED.size()
                 ? new TableNotes.Store(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A stored offset that does not fit its topic or table, so that its partition can't continue there.
  *
  * @param evidence the record that has revealed the mismatch
- * @param otherTable the table that the offset was stored for, if the settings name another
+ * @param otherTable the table that the offset was stored for, if the settings now name a different table; else null
  * @param hasWaitingRows whether some records before the offset are not written
  */
 record StaleOffset(

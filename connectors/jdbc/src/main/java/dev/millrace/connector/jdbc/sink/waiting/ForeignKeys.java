@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The foreign keys of the target, which a task reads when it first needs them. This class also predicts which rows the keys would refuse, by querying the
- * database for many rows at once. The prediction only avoids writes that are bound to fail. The database still checks each row when the row is written.
+ * database for many rows at once. The prediction saves writes that are bound to fail. It does not replace the database's own check of each written row.
  */
 public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
 
-    /** The cached keys count as old after this multiple of the time that it took to read them. With thousands of tables, reading them may take seconds. */
+    /** The foreign keys are cached for this multiple of the time that reading them took, since that read may take seconds with thousands of tables. */
     private static final int KEEPING_FACTOR = 50;
 
     private final Database database;
@@ -49,7 +49,7 @@ public final class ForeignKeys {
         ranks.clear();
     }
 
-    /** Forgets the keys if they are old. A user may add a key at any time, and a new ON DELETE CASCADE causes no failure that would reveal it. */
+    /** Forgets the cached keys once they expire. Waiting for a failed write is not enough: a newly added ON DELETE CASCADE makes no write fail. */
     public void forgetIfOld() {
         if (clockMs.getAsLong() >= keptUntilMs) {
             forget();
@@ -65,7 +65,7 @@ public final class ForeignKeys {
         return all;
     }
 
-    /** Returns the keys from and to a table. */
+    /** Returns the foreign keys in which a table is the child or the parent. */
     public List<ForeignKey> of(TableName table) {
         return byTable.computeIfAbsent(
                 table,

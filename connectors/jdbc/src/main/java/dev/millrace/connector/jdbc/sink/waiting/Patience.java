@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 public record Patience(long waitMs, Predicate<TableName> mayWrite) {
 
     /**
-     * Limits the wait under steady traffic. If a row has waited this many times {@code waitMs}, and its partition still gets records, the partition is taken to
-     * be an endless stream, and the row stops waiting.
+     * Limits the wait under steady traffic to this multiple of {@code waitMs}. If a row's partition still gets records after the row has waited that long, the
+     * partition is taken to be an endless stream, and the row stops waiting.
      */
     private static final int STREAM_WAITS = 15;
 

@@ -17,7 +17,7 @@ final class WaitingPartition {
     /** When the partition's last record was delivered. */
     long arrivalMs;
 
-    /** Whether its waiting rows fill their share of the memory, so that further records are left in the topic for now. */
+    /** Whether this partition's waiting rows fill its share of the memory. While they do, its further records are dropped, to be read again later. */
     boolean full;
 
     void add(WaitingRow row) {
@@ -49,7 +49,7 @@ final class WaitingPartition {
                 || mayFreeValueIn(row.table(), row.offset());
     }
 
-    /** Returns whether a waiting row before an offset may free a unique value in a table. Any update or delete in that table may, unless it is refused. */
+    /** Returns whether an update or delete of a table waits before an offset, and so may free a unique value. A {@code REFUSED} row does not count. */
     boolean mayFreeValueIn(TableName table, long beforeOffset) {
         return rows.headMap(beforeOffset).values().stream()
                 .anyMatch(row -> !row.inserts() && row.table().equals(table) && row.state != WaitingRow.State.REFUSED);

@@ -22,7 +22,7 @@ public final class WaitingRow {
     enum State {
         /** Not tried yet, or waiting behind an earlier change of the same row. */
         QUEUED,
-        /** A foreign key blocks the row. Or a unique key has refused it, but writing other waiting rows may still remove the duplicate. */
+        /** The row may succeed later: either a foreign key blocks it, or it duplicates a unique value that another waiting row may still change. */
         BLOCKED,
         /** The database has refused it for another reason. */
         REFUSED
@@ -36,7 +36,7 @@ public final class WaitingRow {
     private final SinkRow row;
     State state = State.QUEUED;
 
-    /** The key that blocks it; null if that is not known. */
+    /** The foreign key that blocks this row; null if that key is not known. */
     @Nullable
     ForeignKey blocker;
 

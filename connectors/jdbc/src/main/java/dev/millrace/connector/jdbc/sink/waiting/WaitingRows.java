@@ -26,12 +26,12 @@ public final class WaitingRows implements AutoCloseable {
     private static final long QUIET_PAUSE_MS = 1_000;
 
     /**
-     * After an attempt, the task pauses for this multiple of the time that the attempt has wasted. For example, if an attempt takes 100 ms and half of its rows
-     * keep waiting, 50 ms are wasted, and the pause is 200 ms.
+     * The next attempt is delayed by this multiple of the time that the last attempt spent on rows that still wait. For example, if an attempt takes 100 ms and
+     * half of its rows keep waiting, those rows count for 50 ms, and the delay is 200 ms.
      */
     private static final int PAUSE_FACTOR = 4;
 
-    /** Limits the time for setting rows aside in one call, since the worker must poll in between. */
+    /** Limits the time that one call of {@code finish} spends on setting rows aside, since the worker can't poll its consumer until the call returns. */
     private static final long FINISH_MS_MAX = 10_000;
 
     private final WaitingRoom room;
@@ -152,8 +152,8 @@ public final class WaitingRows implements AutoCloseable {
     }
 
     /**
-     * Returns the partitions that have no memory for more waiting rows. Once a partition is full, it is checked against half of the memory limit, so that it
-     * stays full until there is room for many more rows.
+     * Returns the partitions that have no memory for more waiting rows. For a partition that is already full, the check uses half of {@code bytesMax} as the
+     * limit. The partition thus stays full until many rows fit again, and does not switch back and forth with every row.
      */
     @SuppressWarnings("MixedMutabilityReturnType")
     public Set<TopicPartition> full() {
@@ -210,8 +210,9 @@ public final class WaitingRows implements AutoCloseable {
     }
 
     /**
-     * Gives each refused or overdue row of this task a last try, and sets its record aside if that fails. An overdue row is spared for now if it waits for
-     * another table that has overdue rows too, since its parent may be stuck behind those rows. If that would spare every overdue row, none is spared.
+     * Gives a last try to this task's rows that are refused or overdue, and sets aside those that fail it. A row is overdue if {@link Patience} says that it
+     * has waited long enough. An overdue row keeps waiting if the other table that it waits for has overdue rows too, since the missing parent may be stuck
+     * behind those rows. But if all overdue rows would keep waiting for this reason, they all get their last try.
      */
     private void finish(List<WaitingRow> rows, WaitingWriter writer, long nowMs) {
         Set<WaitingRow> overdue =

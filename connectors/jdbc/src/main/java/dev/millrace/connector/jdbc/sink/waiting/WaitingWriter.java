@@ -20,8 +20,8 @@ public interface WaitingWriter {
     Outcome write(List<SinkRow> rows, List<WaitingRow> done);
 
     /**
-     * Tries to write one waiting row of this task, and sets its record aside if the database refuses the row. Returns false if the row keeps waiting instead,
-     * which happens when a foreign key blocks it and it is not overdue.
+     * Tries to write one waiting row of this task, and sets its record aside if the database refuses the row. There is one exception: if a foreign key blocks
+     * the row and {@code overdue} is false, the row keeps waiting. The result is false in that case, and else true.
      *
      * @param overdue whether the row has waited long enough
      */

@@ -39,7 +39,7 @@ final class WriteOrder {
         final List<String> nulls = new ArrayList<>(0);
         boolean isFirstChange = true;
 
-        /** Whether the row has its place in the order, or is left out for good. */
+        /** Whether the sort is done with this row: it has either placed the row in the order, or left it out of this attempt. */
         boolean settled;
 
         Node(WaitingRow waiting, int position) {
@@ -59,7 +59,7 @@ final class WriteOrder {
     private WriteOrder() {}
 
     /**
-     * Returns the rows that one transaction can write, in the order for writing them. Of the remaining rows, it marks those that a foreign key blocks.
+     * Returns the rows that one transaction can write, in the order for writing them. A row that is left out because of a foreign key is marked as blocked.
      *
      * @param rows the waiting rows, in the order of their arrival
      * @param unmet returns those conditions of a waiting row that the stored rows don't meet, such as a parent that is missing from its table
@@ -109,7 +109,8 @@ final class WriteOrder {
     }
 
     /**
-     * Returns the waiting rows of a foreign key's parent table, without deletes, by their values in the referred columns. Of equal values, the first row wins.
+     * Indexes the waiting inserts and updates of a foreign key's parent table by their values in the columns that the key refers to. If several rows have the
+     * same values, the index holds the first of them.
      */
     private Map<Key, Node> parents(ForeignKey key) {
         return parents.computeIfAbsent(key, absent -> {
