@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Alters the columns that the sink has made, so that they follow a mirror's source table. It handles three changes in the source: a column gets another kind of
  * type (such as text in place of a number), the key column is renamed, or a column is dropped.
  *
- * <p>After the first two changes, the mirror sends all rows again. So if the sink has to add a new column, the existing rows get their values in that column.
+ * <p>After a change of type or a renamed key, the mirror sends all rows again. So a column that the sink adds for the change gets filled in the old rows too.
  *
  * <p>This class discards no stored value. If a task dies between two statements of a change, the next task can continue the change.
  */

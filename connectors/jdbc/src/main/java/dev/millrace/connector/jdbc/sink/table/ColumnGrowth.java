@@ -66,8 +66,8 @@ public final class ColumnGrowth {
     private final Set<List<Object>> fixed = new HashSet<>();
 
     /**
-     * The types of source columns for which {@link #isBehind} gives no further warning. An entry is a list of table, column name and type. A type is added when
-     * it has caused a warning. When a column is widened, the source's previous type is added, since rows of that type may still arrive.
+     * The source types that {@link #isBehind} must not warn about, each as a list of table, column name and type. A type is added after its first warning. When
+     * the sink widens a column, the source's previous type is added too, since rows of that type may still arrive.
      */
     private final Set<List<Object>> passedTypes = new HashSet<>();
 
@@ -133,9 +133,9 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Returns whether a column must be widened before any further value is written to it; false if the column may not grow. Without {@code ofSource}, the
-     * column must be widened if the records' field is text and the column is not. With {@code ofSource}, which means that the sink copies the source's SQL
-     * types, the column must be widened if the source's column has got a wider type.
+     * Returns whether a column must be widened before any further value is written to it; false if the column may not grow. If {@code ofSource} is null, the
+     * column must be widened if the records' field is text and the column is not. Otherwise the sink copies the source's SQL types, and {@code ofSource}
+     * defines the source's column. The sink's column must then be widened if the source's column has changed to a wider type.
      *
      * <p>The sink can't wait until a value is refused, since the old type might accept a new value and misread it. For example, a date column might take the
      * text 01/02/2020 for a date.
@@ -160,9 +160,9 @@ public final class ColumnGrowth {
         ColumnType wanted = engine.fragments().isType(ofSource.type())
                 ? engine.dialect().types().existing(ofSource.type())
                 : null;
-        // Two types can hold the same values, as text and varchar do, so that either counts as wider than the other.
-        // After a change between two such types, the column must not change back. Otherwise a batch with rows from
-        // before and after the source's change would alter the column back and forth.
+        // Two types can hold the same values, as text and varchar do, and then each counts as wider than the other. So
+        // don't change the column back to an earlier source type that holds the same values as its present type.
+        // Otherwise a batch with rows from before and after the source's change would alter the column back and forth.
         boolean isWider = wanted != null
                 && types.holds(wanted, column.type())
                 && !(passedTypes.contains(sourceType) && types.holds(column.type(), wanted));
@@ -201,9 +201,9 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Replaces the placeholder {@link MadeColumn#ANNOUNCED} in a table's notes with the column's actual type. If an announced column does not exist, it is
-     * removed from the notes. Call this method after a statement that adds or changes a column, whether or not the statement has succeeded. If a task dies
-     * before the call, the next task makes it.
+     * Finds the columns whose type in a table's notes is the placeholder {@link MadeColumn#ANNOUNCED}, and stores their actual types. If one of these columns
+     * does not exist, it is removed from the notes. Call this method after a statement that adds or changes a column, whether or not the statement has
+     * succeeded. If a task dies before the call, the next task calls this method.
      */
     void settle(TableName name) {
         for (TableNote note : notes.own(name)) {
@@ -231,8 +231,8 @@ public final class ColumnGrowth {
     }
 
     /**
-     * Widens a column if that helps it to hold a value. Returns whether the caller must convert the record to a row again. That is needed if the column has
-     * changed, or if this call has found that the column can't be widened, so that {@link #mayGrow} is false from now on.
+     * Widens a column if that helps it to hold a value. Returns true if the caller must convert the value's record to a row again. That is needed in two cases:
+     * the column has changed, or this call has given up widening the column, so that {@link #mayGrow} now returns false.
      */
     public boolean grow(TableName table, Need need, List<Column> keys) {
         TableColumn column = need.column();
@@ -252,8 +252,8 @@ public final class ColumnGrowth {
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
 
-        // A JSON column needs a wider type if it would change the value, unless the column's type was copied from the
-        // source. Any other column needs a wider type if it would refuse or change the value.
+        // A JSON column needs a wider type if storing the value would change the value, and the column's type was not
+        // copied from the source. Any other column needs a wider type if it would refuse or change the value.
         boolean needsMore = value != null
                 && (column.type().kind() == ColumnType.Kind.JSON
                         ? need.isChanged() && made.sourceType().isEmpty()
@@ -317,8 +317,8 @@ public final class ColumnGrowth {
         }
         Catalog.Table changed = statements.find(table);
         TableColumn wider = changed == null ? null : changed.columns().get(column.name());
-        // A refusal counts only if the column's type is unchanged. This task may have paused for so long that another
-        // task has taken over and has already widened the column.
+        // Report the refusal only if the column still has its old type. While this task was paused, another task may
+        // have taken over and widened the column, and then there is nothing to warn about.
         if (refusal != null
                 && (wider == null || wider.type().name().equals(column.type().name()))) {
             String reason = statements.database().explain(refusal);

@@ -25,9 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Completes tables after their rows are loaded: it adds their indexes and constraints, and advances their sequences past the numbers that the rows use.
  *
- * <p>The load counts as over at the end of a finite input, or when no record has arrived for {@link #ROUND_MS}. While records still arrive at a low rate, this
- * class already advances the sequences and adds the non-unique indexes. Constraints that could refuse a row are not added until the load is over. Task's thread
- * only.
+ * <p>The load counts as over at the end of a finite input, or when no record has arrived for {@link #ROUND_MS}. Constraints that could refuse a row wait until
+ * then. The sequences and the non-unique indexes are handled earlier, as soon as records arrive at a low rate. Task's thread only.
  */
 public final class Completion {
 
@@ -116,8 +115,8 @@ public final class Completion {
     /**
      * Advances the sequences when the task stops, since an application may insert into the tables next.
      *
-     * <p>If this task has deleted rows from a table and the table is now empty, this method records in the table's note that the table is empty. Otherwise the
-     * sink would conclude at its next start that a user has emptied the table.
+     * <p>If this task has deleted rows from a table and the table is now empty, this method marks the table as empty in its note. Without that mark, the sink
+     * would conclude at its next start that a user has emptied the table.
      */
     public void onStop() {
         notes.own().forEach(note -> sequences.catchUp(note, !isComplete));
@@ -218,9 +217,8 @@ public final class Completion {
         List<Constraint> existing = statements.read(work.table().name()).constraints();
         for (Constraint each : all) {
             List<String> names = sql.names(each, work.table().name().table());
-            // Skip a constraint that exists already. An existing constraint matches if it has one of the names, and if
-            // both constraints are foreign keys or neither is. The name alone is not enough, since in MySQL a foreign
-            // key and its index may share a name.
+            // Skip the constraint if the table already has a constraint under one of these names. The two must also be
+            // both foreign keys, or both something else, since in MySQL a foreign key and its index may share a name.
             existing.stream()
                     .filter(other ->
                             names.contains(other.name()) && (other.parent() == null) == (each.parent() == null))

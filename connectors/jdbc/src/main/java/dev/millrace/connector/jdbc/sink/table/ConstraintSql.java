@@ -35,8 +35,8 @@ record ConstraintSql(Engine engine, boolean own) {
     /**
      * Returns the names to try for a constraint, in order: its name in the source, if that is usable, and then a name that starts with the table's name.
      *
-     * <p>MySQL names an index after its column, such as {@code customer}, and in other databases that name could collide with the name of a table. So unless
-     * the source's SQL is used, the source's name must not look like a plain column name: it must have an underscore, and differ from the constraint's columns.
+     * <p>If the sink does not use the source's SQL, the source's name is usable only if it has an underscore and is not the name of one of the constraint's
+     * columns. The reason is that MySQL names an index after its column, such as {@code customer}. In other databases, that name could collide with a table.
      */
     List<String> names(Constraint constraint, String table) {
         String name = constraint.name();

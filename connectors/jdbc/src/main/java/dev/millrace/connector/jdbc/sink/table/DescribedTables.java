@@ -153,8 +153,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Returns the existing tables that have been written for a topic. A table is left out if it was written under settings that mapped the topic to a different
-     * table name than this sink's settings do.
+     * Returns the existing tables that have been written for a topic. A table is left out if it was written under other naming settings, for example when the
+     * settings mapped the topic to {@code orders} and now map it to {@code shop_orders}.
      */
     public List<Catalog.Table> tablesOf(String topic, boolean byAnyConnector) {
         return (byAnyConnector ? notes.all() : notes.own().stream())
@@ -166,7 +166,7 @@ public final class DescribedTables {
                 .toList();
     }
 
-    /** Returns whether a table is empty and {@linkplain #isMadeFor made for} a topic that had no stored offsets when this task began. */
+    /** Returns true if the topic had no stored offsets when this task began, and the table is {@linkplain #isMadeFor made for} the topic and is empty. */
     public boolean isCleared(TableName table, String topic) {
         return !topicsBegun.contains(topic) && isMadeFor(table, topic) && !statements.hasRows(table);
     }
@@ -181,8 +181,8 @@ public final class DescribedTables {
         if (note == null || !isMadeFor(table, topic)) {
             return false;
         }
-        // Mark the table as empty in its note before renaming it. Otherwise, after a crash between the two changes, the
-        // next task would miss a table that had rows, and conclude that the user has dropped it.
+        // Mark the table as empty in its note before renaming it. In the opposite order, a crash in between would leave
+        // a note that says that a missing table has rows. The next task would conclude that the user has dropped it.
         notes.put(note.with(false, null));
         TableName old = statements.oldName(table);
         statements.database().defineAll(handle -> Engine.execute(handle, statements.renaming(table, old.table())));
@@ -237,8 +237,8 @@ public final class DescribedTables {
     /**
      * Stores a note for an existing table if the note is missing or outdated. Call it before rows are written to the table.
      *
-     * <p>Fails if the table has rows from a source table of the same name in another schema, since the rows of both sources would be mixed. A mirror is exempt,
-     * because it deletes the former rows.
+     * <p>Fails if the table has rows from one source table, such as {@code a.orders}, and the record comes from one of the same name in another schema, such as
+     * {@code b.orders}. The rows of both would be mixed. This check is skipped behind a mirror, since the earlier rows are then deleted.
      */
     public void onFound(Provenance from, SinkRecord record, Catalog.Table table, boolean isMirrored) {
         if (!rules.isOn()) {
@@ -293,8 +293,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Returns whether {@code topic} replaces the topic in a table's note: the sink no longer reads the noted topic, and had not written {@code topic} before
-     * this task began. This happens when a source or one of its tables is renamed.
+     * Returns whether {@code topic} replaces the topic that a table's note names, as happens when a source or one of its tables is renamed. Two conditions must
+     * hold: {@code topic} had no stored offsets when this task began, and the sink no longer reads the note's topic.
      */
     private boolean succeeds(String topic, TableNote note) {
         String former = note.origin().topic();
@@ -324,8 +324,8 @@ public final class DescribedTables {
     }
 
     /**
-     * Returns whether a table counts as made by the user. In other tables, the sink may remove a column's NOT NULL to write a row that has null there. In a
-     * table that the user has made, NOT NULL stays.
+     * Returns whether a table counts as made by the user. The sink leaves NOT NULL in place in the user's tables. In any other table, the sink may remove a
+     * column's NOT NULL to write a row that has null there.
      */
     public boolean isPrepared(TableName table) {
         List<TableNote> named = notes.own(table);

@@ -75,8 +75,8 @@ final class GrownTypes {
                 && !Set.of(Kind.JSON, Kind.UUID, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
-        // Text is the fallback for JSON and numeric columns. In a history table it is the fallback for any column,
-        // since the column must hold the values of old versions as well as values of the new type.
+        // If no other type fits, a JSON or numeric column becomes text. In a history table, a column of any type may
+        // become text, since the column must hold the values of old versions as well as values of the new type.
         boolean isOfHistory = keys.stream().anyMatch(key -> key.name().equals(History.KEY_HASH));
         if (isOfHistory || column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
@@ -102,8 +102,8 @@ final class GrownTypes {
     /**
      * Returns whether changing a column to the type {@code wider} would gain nothing, because the column already holds all values of that type.
      *
-     * <p>In SQLite, a type with a different name counts as a gain, since {@link #holds} misses a difference there: the type DECIMAL BLOB keeps all digits of a
-     * long decimal, while NUMERIC does not.
+     * <p>In SQLite, the two types must also have the same name, since {@link #holds} can't tell some of its types apart. For example, DECIMAL BLOB keeps all
+     * digits of a long decimal, while NUMERIC does not.
      */
     private boolean isSame(ColumnType wider, ColumnType column) {
         return holds(column, wider) && (!mixesTypes || wider.name().equalsIgnoreCase(column.name()));
@@ -136,8 +136,8 @@ final class GrownTypes {
     }
 
     /**
-     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. Lengths are ignored for binary types, and for a change
-     * from another kind of type to text. It is left to the database to refuse a change that would cut a value.
+     * Returns whether the type {@code wide} can store all values of the type {@code narrow} unchanged. Lengths are not compared if both types are binary, or if
+     * {@code wide} is text and {@code narrow} is not. In those cases, the sink relies on the database to refuse a change that would cut a value.
      */
     boolean holds(ColumnType wide, ColumnType narrow) {
         Kind kind = narrow.kind();

@@ -45,8 +45,8 @@ public final class KeyIndexes {
         boolean isWhole = columns.size() == key.size()
                 && parts.equals(
                         Dialect.names(columns).stream().map(dialect::quote).toList());
-        // The index's name includes a hash of the table's id. An earlier table of this name may have been renamed, and
-        // that table's index still has its old name, which must not collide with the new one.
+        // The index's name includes a hash of the table's id, to avoid a collision with the index of an earlier table
+        // of this name. If that table was renamed, its index still exists under the old index name.
         String id = table.name() + statements.database().catalog().idOf(table.name());
         JdbiException refusal = parts.isEmpty()
                 ? null

@@ -51,8 +51,8 @@ final class Sequences {
     }
 
     /**
-     * Advances a table's sequences if they may be behind its rows. That is assumed until this task has advanced them once, since an earlier task may have died
-     * without doing so. Later it is assumed if {@code hasNewRecords} is true and this task has written the table.
+     * Advances a table's sequences if they may be behind its rows. They may be behind if this task has not advanced them yet, since an earlier task may have
+     * died without doing so. They may also be behind if {@code hasNewRecords} is true and this task has written the table.
      */
     void catchUp(TableNote note, boolean hasNewRecords) {
         boolean mayBeBehind = moved.add(note.name()) || (hasNewRecords && isWritten(note));

@@ -47,8 +47,8 @@ public final class StagingTables {
      * A rebuild that is in progress.
      *
      * @param rows the number of rows that the table had when the rebuild began
-     * @param causeToArchive the reason to copy the table's old rows to an archive table, {@code NAME_old}, before the swap. If it is null, no archive is made
-     *     unless someone else has added rows to the table during the rebuild
+     * @param causeToArchive the reason to copy the table's old rows to an archive table, {@code NAME_old}, before the swap. If the reason is null, the rows are
+     *     copied only if someone else has added rows to the table during the rebuild
      */
     private record Rebuild(
             TableNote note, long rows, @Nullable String causeToArchive) {}
@@ -230,8 +230,8 @@ public final class StagingTables {
     }
 
     /**
-     * Returns the columns that keep their NOT NULL in the swap, although the staging table allows null in them. A column keeps its NOT NULL if it is not part
-     * of the old primary key, and no row of the staging table has null in it.
+     * Returns the NOT NULL columns of {@code table} that stay NOT NULL in the swap, although the staging table is declared to allow null in them. A column
+     * stays NOT NULL if it is not part of the old primary key, and no row of the staging table has null in it.
      */
     private Set<String> keptRequired(Catalog.Table table, Catalog.Table staging) {
         Set<String> kept = new HashSet<>();

@@ -44,7 +44,7 @@ record Suspension(Statements statements, TableNotes notes) {
      * Drops the foreign keys that the sink has added from or to a table, and returns whether any was dropped.
      *
      * @param own the table's note
-     * @param chosen selects the foreign keys to drop. It is given a key's columns in this table, whether the table is the key's child or its parent
+     * @param chosen selects the foreign keys to drop. It is given the columns at this table's end of a key: the referring columns, or the referenced ones
      */
     private boolean dropForeignKeys(TableNote own, Predicate<List<String>> chosen) {
         boolean dropped = false;

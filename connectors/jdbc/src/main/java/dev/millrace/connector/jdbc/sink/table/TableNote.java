@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The facts about a table that the sink stores for its later starts. Comments call this record the table's note.
  *
  * @param table the parts of the table's name
- * @param prepared whether the user has made the table. If the sink was writing the table before a note existed, the table's maker is unknown: then this is
- *     false, and {@code made} is null
+ * @param prepared whether the user has made the table. If the sink began to write the table before it stored a note, it is unknown who made the table. In that
+ *     case {@code prepared} is false, and {@code made} is null
  * @param filled whether the table had rows when the sink last looked. For a staging table, whether it is ready to replace its table
  * @param stamp the hashes by which {@link TableStamps} detects changes by others; empty after the sink has changed the table, until it takes a new stamp
  */
@@ -39,10 +39,10 @@ public record TableNote(
     /**
      * The parts of a table that the sink has made itself.
      *
-     * @param id the table's id from {@code Engine.tableId}, which changes when the table is dropped and created again; empty if the database has none
+     * @param id the table's id from {@code Engine.tableId}, which changes when the table is dropped and created again; empty if the database has no table ids
      * @param types the user-defined types that the sink has created, each given by its {@code Engine.typeName} or by its id in the database
-     * @param storeId the id that the sink's table of offsets had when {@code id} was stored; empty if it is not known. A different id of that table shows that
-     *     the database has since been restored from a dump
+     * @param storeId the id that the sink's table of offsets had when {@code id} was stored; empty if it is not known. If the table of offsets now has another
+     *     id, the database has since been restored from a dump
      */
     public record Made(String id, List<MadeColumn> columns, List<String> types, String storeId) {
 

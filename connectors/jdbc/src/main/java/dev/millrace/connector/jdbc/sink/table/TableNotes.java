@@ -145,8 +145,8 @@ public final class TableNotes {
      * Returns whether a note's table is still the one that a sink has made, and was not dropped and created again. As a rule, the table's id must equal the id
      * in the note.
      *
-     * <p>The exception is a restore from a dump, which gives the tables new ids. The sink recognizes a restore by a new id of the table of offsets. The note's
-     * table then counts as the sink's, whatever its id.
+     * <p>The exception is a restore from a dump, which gives the tables new ids. So if the table of offsets has a new id, the sink assumes a restore, and the
+     * note's table counts as the sink's whatever its id.
      */
     boolean isStillMade(TableNote note) {
         TableNote.Made made = note.made();
@@ -156,8 +156,8 @@ public final class TableNotes {
     }
 
     /**
-     * Stores the present ids of the tables in this connector's notes after a restore from a dump (see {@link #isStillMade}). If a note lacks the id of the
-     * table of offsets, this method adds that id.
+     * Updates the table ids in this connector's notes if a restore from a dump has changed them (see {@link #isStillMade}). Also stores the id of the table of
+     * offsets in a note that lacks that id.
      */
     void renewIds() {
         String storeId = storeId();

@@ -55,8 +55,8 @@ public final class TablePlaces {
         TableName ofSource = placeOf(defined.table(), wanted);
         if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
             // A table name that is derived from a topic may be too long for the database, since the topic's name may
-            // add a schema or a hash to the source table's name. Such a name is shortened here. A name that the user
-            // has chosen, or that is too long without the additions, stays as it is.
+            // add a schema or a hash to the source table's name. Shorten the name in that case. Don't shorten it if the
+            // user has chosen it, or if the source table's name alone is already too long.
             String own = defined.table().name();
             boolean isMadeUp = wanted.parts().size() == 1
                     && wanted.table().length() <= from.topic().length()
@@ -78,9 +78,9 @@ public final class TablePlaces {
     }
 
     /**
-     * Chooses between two names for a table: {@code own} comes from the source's name for the table, and {@code ofTopic} comes from the topic's name. As a
-     * rule, the result is {@code own}. It is {@code ofTopic} if the connector has already written a table of that name without knowing the source table, and
-     * has no {@link TableNote} for {@code own}.
+     * Chooses between two names for a table: {@code own} is derived from the source table's name, and {@code ofTopic} from the topic's name. As a rule, the
+     * result is {@code own}. But a connector that began to write {@code ofTopic} when it did not know the source table continues there, so that the rows stay
+     * in one table. This exception does not apply if the connector has a {@link TableNote} for {@code own}.
      */
     public TableName begunAs(TableName own, TableName ofTopic, String topic) {
         boolean isBegun = notes.own().stream()
@@ -101,7 +101,7 @@ public final class TablePlaces {
      * do, or if the settings forbid the change. The table is moved if a mirror's source table is now in another schema. It is renamed if the source table's
      * name has changed in letter case.
      *
-     * <p>A new, empty table would stay incomplete, since a mirror does not repeat the rows that it has already sent.
+     * <p>If the sink created a new table instead, that table would lack the earlier rows, since a mirror does not send them again.
      *
      * @param placed the result of {@link #place}
      */

@@ -26,7 +26,7 @@ public final class TableStamps {
 
     /**
      * Clears a table's stamp, so that the sink's next change of the table is not reported as someone else's. Call it before a statement that may rebuild the
-     * table, unless the sink records that change in the table's note, which clears the stamp anyway.
+     * table. The call is not needed if the sink records the change in the table's note, since that clears the stamp too.
      */
     public void clear(TableName table) {
         notes.own(table).forEach(note -> notes.put(note.withStamp(List.of())));
@@ -63,8 +63,8 @@ public final class TableStamps {
                 .toList();
         boolean hasChanged = false;
         for (TableNote note : own) {
-            // The replacement fails if another task has changed the note. That task may have altered the table too, so
-            // a difference between the stamps is not reported then.
+            // notes.replace returns false if another task has changed the note. That task may also have altered the
+            // table, so the difference between the stamps is not blamed on another user in that case.
             if (!present.equals(note.stamp()) && notes.replace(note, note.withStamp(present), nothingElse -> {})) {
                 hasChanged |= !Set.copyOf(present).containsAll(note.stamp());
             }

@@ -116,8 +116,8 @@ final class FreshnessTable {
     }
 
     /**
-     * Returns the freshness rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted if it has read from this Kafka
-     * cluster, but the workers no longer know it. A sink of another cluster is unknown to these workers even while it runs, so its rows stay.
+     * Returns the freshness rows that deleted sinks have left for tables that this sink now writes. A sink counts as deleted if the workers don't know it,
+     * although it has read from this Kafka cluster. The rows of another cluster's sink stay, since these workers don't know that sink even while it runs.
      */
     private Stream<Row> ofFormerSinks(Set<Row> rows, Set<String> current, TargetFigures figures) {
         List<Row> unknown = rows.stream()

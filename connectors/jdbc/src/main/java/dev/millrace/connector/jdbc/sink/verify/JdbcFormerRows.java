@@ -117,7 +117,7 @@ final class JdbcFormerRows implements FormerRows {
         }
         KeySet missing = target.query(this::liveKeys);
         target.readKeys(origin, row -> missing.remove(hash(row)));
-        // A missing key is fine if a task has deleted its row during the scan.
+        // Read the live keys again: a key may be missing from the table because a task has deleted it during the scan.
         return missing.stream().noneMatch(target.query(this::liveKeys)::contains);
     }
 

@@ -206,7 +206,7 @@ final class JdbcRepair implements TargetRepair {
 
     /**
      * Chooses how to write a row that the sink would normally insert: as an upsert if the sink replaces rows by key, as an update if a wrong row has the same
-     * key, and else as an insert. Unlike a delete and an insert, an upsert or update keeps the row's child rows and the columns that others have filled.
+     * key, and else as an insert. Deleting the wrong row and inserting the right one could lose child rows, and values that other programs have stored.
      */
     private SinkRow.Action actionOf(SinkRecord record, SinkRow inserted) throws RowException {
         if (isByKey(inserted.target().keys())) {

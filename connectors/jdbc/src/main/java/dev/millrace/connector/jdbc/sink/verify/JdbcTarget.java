@@ -49,8 +49,8 @@ public final class JdbcTarget implements SinkTarget {
     private record Connected(Database database, ExpectedRows rows) {}
 
     /**
-     * How long a scan may keep starting over. A scan starts over if the sink commits just as the scan begins, since the offsets that belong to the scanned rows
-     * are then unknown. Once this time is up, the scan reads the rows without knowing their offsets.
+     * How long a scan may keep starting over. A scan starts over if the sink commits just as the scan begins, since it is then unknown whether the scan sees
+     * the rows from before or after that commit. Once this time is up, the scan reads the rows anyway, and returns no offsets for them.
      */
     private static final long RETRY_NS_MAX = 10_000_000_000L;
 
@@ -65,8 +65,8 @@ public final class JdbcTarget implements SinkTarget {
     }
 
     /**
-     * Returns the last part of the JDBC URL, which names the database. The host is left out, because sinks that may write to the same tables must get equal
-     * addresses, and one server can have many host names.
+     * Returns the last part of the JDBC URL, which names the database. Two sinks that may write to the same tables must get equal addresses. So the host is
+     * left out, since the two sinks may reach the same server under different host names.
      */
     @Override
     public String address() {
@@ -116,8 +116,8 @@ public final class JdbcTarget implements SinkTarget {
     }
 
     /**
-     * Reads a table, and returns the stored offsets that its rows correspond to. The result is empty if those offsets are unknown: they kept changing as the
-     * scan began, or they changed during a scan that does not read a single snapshot.
+     * Reads a table, and returns the stored offsets that its rows correspond to. The result is empty if those offsets are unknown. That happens if the offsets
+     * changed at each attempt to begin the scan, or if they changed during a scan that reads the rows with several queries.
      */
     private Map<TopicPartition, Long> read(
             String table, Consumer<TargetRow> rows, Supplier<Map<TopicPartition, Long>> offsets) {

@@ -47,8 +47,8 @@ final class RowCounts {
         static final Count NONE = new Count(-1, -1, Long.MIN_VALUE);
 
         /**
-         * Returns whether the table has lost more rows between this count and a later one than the sink can have deleted. The sink is assumed to delete at most
-         * one row for each record that it has written in between. A count above {@code EXACT_MAX} may be an estimate that is too high, so it is halved first.
+         * Returns whether the table has lost more rows between this count and {@code later} than the sink's own deletes can explain. The sink is assumed to
+         * delete at most one row per record. If this count is above {@code EXACT_MAX}, it may be an overestimate, so it is halved to avoid a false warning.
          */
         boolean hasLostRowsBy(Count later) {
             long surely = rows > EXACT_MAX ? rows / 2 : rows;

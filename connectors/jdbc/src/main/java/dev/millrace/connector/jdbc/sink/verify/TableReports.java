@@ -65,7 +65,7 @@ public final class TableReports {
 
     /**
      * Returns the tables of these topics, each with all topics that are written to it. Staging tables are left out. If any table name includes a database
-     * schema, the names without a schema are left out as well. Those names are outdated: they were noted before their tables were created.
+     * schema, the names without a schema are left out as well. The sink has remembered those names before it created their tables, and they are now outdated.
      */
     static Map<TableName, Set<String>> tablesOf(Database database, Set<String> ownTopics) {
         Map<TableName, Set<String>> tables = new HashMap<>(database.terms().tables());
