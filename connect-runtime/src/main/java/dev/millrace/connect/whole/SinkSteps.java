@@ -43,7 +43,10 @@ public final class SinkSteps {
          * some databases, creating a table later would end the step's transaction.
          */
         GATHERING,
-        /** The step is being written before its end is known. It will end at the first position that covers its records. */
+        /**
+         * The step is being written before its end is known. Once the newest position covers the records delivered so far, that position as a rule becomes the
+         * step's end; see {@link #followStream}.
+         */
         STREAMING,
         WRITING,
         /** The writer can't write the step as one transaction, so it gets the step's records in ordinary batches, outside a step. */

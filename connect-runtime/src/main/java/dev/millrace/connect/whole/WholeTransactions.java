@@ -207,7 +207,10 @@ final class WholeTransactions {
         return ends;
     }
 
-    /** Parks the partitions that are read far ahead, and resumes those that have nothing buffered beyond their mirror's next source batch. */
+    /**
+     * Limits reading ahead. A partition's buffered records are ahead unless they belong to a source batch that is due next. A partition is parked if such
+     * records exceed its share of the memory, or twice its share if this poll has brought it none. It is resumed when it has no such records left.
+     */
     private void steer() {
         Collection<SourceBatch> next = nextSourceBatches();
         long share = buffers.shareOf(buffers.plain());

@@ -96,8 +96,8 @@ public final class Sink implements TableWriter {
     private final @Nullable TableReports reports;
 
     /**
-     * The topics whose partition 0 is assigned to this task. This task, and no other, reports on the tables of these topics, and adds the indexes and
-     * constraints of the source to those tables.
+     * The topics whose partition 0 is assigned to this task, so that each topic has one owner. The owner reports on the topic's tables, and adds the source's
+     * indexes and constraints to them.
      */
     private final Set<String> ownTopics = new HashSet<>();
 

@@ -55,8 +55,8 @@ final class KeyColumns {
     }
 
     /**
-     * Returns the name of a column that holds only this part of the key: the part's name, or {@code record_key} if that name is empty. If the result is among
-     * the {@code taken} names, it gets the prefix {@code record_}.
+     * Returns the column name for a key part that does not share the column of a field. That is the part's name, or {@code record_key} if the part's name is
+     * empty. If that name is among {@code taken}, it gets the prefix {@code record_}.
      */
     static String ownName(KeyPart part, Collection<String> taken) {
         String name = part.name().isEmpty() ? PREFIX + "key" : part.name();

@@ -119,7 +119,10 @@ public final class Mismatches {
         found.add(Problem.of(Code.TABLE_MISMATCH, parts).edit(Printable::line).asWarning());
     }
 
-    /** Returns whether the key's columns are unknown until rows arrive, as for most results of jobs. */
+    /**
+     * Returns whether the table's description leaves the key's columns open, so that only the first rows will show them. That is so if the key's schema is
+     * optional, and no {@code KeyColumn} header names its column.
+     */
     private static boolean hasOpenKey(SinkRecord described) {
         return described.keySchema() != null && described.keySchema().isOptional() && KeyColumn.of(described) == null;
     }

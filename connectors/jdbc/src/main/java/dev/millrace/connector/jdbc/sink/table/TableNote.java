@@ -27,10 +27,11 @@ public record TableNote(
         List<Long> stamp) {
 
     /**
-     * The source of the table's records.
+     * Where the table's records come from, and to which target table the settings send them.
      *
-     * @param name the table that the settings name for the records, after any transforms. This name identifies the note
-     * @param setting the table that the settings name for the original topic, before any transform
+     * @param name the target table for the records as they are after the transforms; in a staging table's note, the staging table. It identifies the note
+     * @param topic the records' topic before any transform
+     * @param setting the target table that the settings would give {@code topic} without transforms
      * @param schema the schema of the source's table; empty if that table is not known
      * @param table the name of the source's table; empty if that table is not known
      */

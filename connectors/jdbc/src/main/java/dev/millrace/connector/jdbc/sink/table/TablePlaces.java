@@ -78,9 +78,9 @@ public final class TablePlaces {
     }
 
     /**
-     * Chooses between two names for a table: {@code own} is derived from the source table's name, and {@code ofTopic} from the topic's name. As a rule, the
-     * result is {@code own}. But a connector that began to write {@code ofTopic} when it did not know the source table continues there, so that the rows stay
-     * in one table. This exception does not apply if the connector has a {@link TableNote} for {@code own}.
+     * Chooses a table's name. As a rule it is {@code own}, which is derived from the source table's name. But the connector may have begun to write this topic
+     * before it knew the source table, to the table {@code ofTopic}, which is named after the topic. Then the result is {@code ofTopic}, so that the rows stay
+     * in one table, unless the connector has a {@link TableNote} for {@code own}.
      */
     public TableName begunAs(TableName own, TableName ofTopic, String topic) {
         boolean isBegun = notes.own().stream()

@@ -21,11 +21,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a mirrored table within a step when its source table gets other columns or another key, so that the step can stay one transaction. After such a
- * change, the mirror sends all rows of the table again. So the step skips the records that come before a topic's last change, since their rows come again.
+ * Adapts a mirrored table within a step when its source alters a column's type or the key, so that the step can stay one transaction. After such an
+ * alteration, the mirror sends all rows again. So the step skips the records before the topic's last alteration, except deletes in a table that is altered in
+ * place.
  *
- * <p>If the records have keys, and the change only widens a type or renames the key, the table is altered in place. For any other change of columns or key, the
- * new rows go to a staging table that then replaces the table; see {@link StagingTables}. Task's thread only.
+ * <p>If the records have keys, and the alteration only widens a type or renames the key's column, the table is altered in place. For any other new type or
+ * key, the new rows go to a staging table that then replaces the table; see {@link StagingTables}. This class also follows a renamed table. It does not handle
+ * added or dropped columns. Task's thread only.
  */
 final class AlteredSources {
     private static final class Change {

@@ -144,7 +144,7 @@ public final class PutSteps {
         hasFailed = false;
     }
 
-    /** Writes a batch at once. See {@link BatchSteps#write}. */
+    /** Writes a batch now, without gathering it. Returns when each record is committed, waiting or set aside; see {@link BatchSteps#write}. */
     public void write(List<SinkRecord> batch) {
         WaitingRows waiting = parts.waiting();
         if (batch.isEmpty()) {

@@ -92,7 +92,10 @@ public final class Replacement {
         return toReplace.keySet();
     }
 
-    /** Discards the preparations for a step that was not committed. */
+    /**
+     * Cleans up after a step that was not committed: drops its staging tables, and forgets which old rows it was to delete and which tables it has adapted.
+     * Does nothing unless {@link #isActive}.
+     */
     public void discard() {
         if (isActive()) {
             reload();
