@@ -61,10 +61,6 @@ class PipelinesTest extends BrowserCase {
                     query: >-
                       SELECT DATEADD(DAY, x, DATE '2026-01-01') AS began, 'bar' || MOD(x, 2) AS name, x AS total FROM SYSTEM_RANGE(1, 6)
                 """.formatted(PASSWORD)));
-        // The console may still have its list of an earlier test.
-        browser.until(() -> assertThat(
-                        server.get("/console/api/pipelines/graph?name=graph").statusCode())
-                .isEqualTo(200));
     }
 
     @AfterAll
@@ -215,6 +211,24 @@ class PipelinesTest extends BrowserCase {
         } finally {
             browser.expectStatus(404); // The page still polls.
             server.millrace("delete", name, "--url", server.url());
+        }
+    }
+
+    @Test
+    void a_new_connector_has_its_graph_at_once() throws Exception {
+        String graph = "/console/api/pipelines/graph";
+        String connector = """
+                {"name": "graph-new", "initial_state": "STOPPED", "config": {"connection.url": "jdbc:h2:mem:graph",
+                 "connector.class": "dev.millrace.connector.jdbc.JdbcSinkConnector", "topics": "graph-new"}}""";
+        browser.until(() -> assertThat(server.get("/console/api/pipelines").statusCode())
+                .as("the console has a list without the connector")
+                .isEqualTo(200));
+
+        assertThat(server.call("POST", "/connectors", connector).statusCode()).isEqualTo(201);
+        try {
+            assertThat(server.get(graph).statusCode()).isIn(200, 204);
+        } finally {
+            server.call("DELETE", "/connectors/graph-new", "");
         }
     }
 

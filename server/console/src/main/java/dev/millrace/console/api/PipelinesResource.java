@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.config.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.graph.Lineage;
 import dev.millrace.console.graph.LivePipeline;
+import dev.millrace.console.graph.Part;
 import dev.millrace.console.graph.PipelineGraph;
 import dev.millrace.console.graph.PipelineSummary;
 import dev.millrace.console.graph.Pipelines;
@@ -31,6 +32,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -82,9 +84,10 @@ public final class PipelinesResource {
             @QueryParam("page") int page) {
         Deadline deadline = SharedCluster.deadline();
         return answer(
+                name,
                 deadline,
-                all -> PipelineGraph.of(
-                        shown(caller, find(all, name)),
+                pipeline -> PipelineGraph.of(
+                        shown(caller, pipeline),
                         search,
                         page,
                         topics -> context.cluster().topics().rows(topics, deadline),
@@ -111,8 +114,9 @@ public final class PipelinesResource {
     public @Nullable Aged<List<Lineage>> lineage(@QueryParam("name") @Nullable String name) {
         PlanImage image = context.worker().worker().storage().plan().image();
         return answer(
+                name,
                 SharedCluster.deadline(),
-                all -> find(all, name).parts().stream()
+                pipeline -> pipeline.parts().stream()
                         .filter(part -> part.type() == ConnectorType.JOB)
                         .flatMap(job -> Stream.ofNullable(image.connector(job.name()))
                                 .flatMap(plan -> Lineage.of(job.wiring(), plan.config())))
@@ -129,14 +133,37 @@ public final class PipelinesResource {
     @Needs(HttpRole.ADMINISTER)
     public @Nullable Aged<ViewResult> view(@QueryParam("name") @Nullable String name, @QueryParam("index") int index) {
         Deadline deadline = Deadline.after(VIEW_WAIT);
-        return Aged.of(snapshot()
-                .get(deadline)
-                .flatMap(all ->
-                        views.result(new Views.Key(name, index, view(find(all.value(), name), index)), deadline)));
+        return Aged.of(pipeline(name, deadline)
+                .flatMap(taken -> views.result(new Views.Key(name, index, view(taken.value(), index)), deadline)));
     }
 
     private <T> @Nullable Aged<T> answer(Deadline deadline, Function<List<LivePipeline>, T> part) {
         return Aged.of(snapshot().get(deadline).map(all -> new Snapshot.Taken<>(part.apply(all.value()), all.atMs())));
+    }
+
+    private <T> @Nullable Aged<T> answer(@Nullable String name, Deadline deadline, Function<LivePipeline, T> part) {
+        return Aged.of(
+                pipeline(name, deadline).map(taken -> new Snapshot.Taken<>(part.apply(taken.value()), taken.atMs())));
+    }
+
+    /** Returns one pipeline of the snapshot. A snapshot that may be older than that pipeline is taken again. */
+    private Optional<Snapshot.Taken<LivePipeline>> pipeline(@Nullable String name, Deadline deadline) {
+        Optional<Snapshot.Taken<List<LivePipeline>>> taken = snapshot().get(deadline);
+        if (taken.filter(all -> mayPrecede(all.value(), name)).isPresent()) {
+            snapshot().invalidate();
+            taken = snapshot().get(deadline);
+        }
+        return taken.map(all -> new Snapshot.Taken<>(find(all.value(), name), all.atMs()));
+    }
+
+    /** Returns whether the list lacks both the pipeline and one of the present connectors, which may belong to it. */
+    private boolean mayPrecede(List<LivePipeline> all, @Nullable String name) {
+        return all.stream().noneMatch(pipeline -> Objects.equals(pipeline.name(), name))
+                && !all.stream()
+                        .flatMap(pipeline -> pipeline.parts().stream())
+                        .map(Part::name)
+                        .collect(Collectors.toSet())
+                        .containsAll(context.worker().connectors());
     }
 
     private LivePipeline shown(Caller caller, LivePipeline pipeline) {
