@@ -92,13 +92,7 @@ final class Select {
     Rows finish(List<Field> fields, boolean distinct) {
         boolean isShown = tail != null && tail.equals(block.queries.shown);
         Relation unordered = block.relation;
-        List<Order> order = map(
-                orderBy,
-                item -> Rankings.orderOf(
-                        item,
-                        distinct
-                                ? selectedValue(Rankings.valueOf(item), fields)
-                                : sortValue(Rankings.valueOf(item), fields)));
+        List<Order> order = map(orderBy, item -> Rankings.orderOf(item, sortValue(Rankings.valueOf(item), fields)));
         order = order.isEmpty() && !distinct ? block.order : order;
         if (!distinctOn.isEmpty()) {
             rankings.keep(
@@ -207,13 +201,6 @@ final class Select {
         return term instanceof Term.Value ? atPosition(term, items).term : term;
     }
 
-    /** PostgreSQL prints a position in ORDER BY as its expression. A subquery that is bound again would be another value. */
-    private Expression selectedValue(Term term, List<Field> fields) {
-        int at = map(items, item -> term.hasSubquery() && term.repeats(item.term))
-                .indexOf(true);
-        return at < 0 ? sortValue(term, fields) : fields.get(at).value();
-    }
-
     /** In ORDER BY, a column of the result goes before one of the input. */
     private Expression sortValue(Term term, List<Field> fields) {
         if (term instanceof Term.Name name && name.parts().size() == 1) {
@@ -221,6 +208,12 @@ final class Select {
             if (!named.isEmpty()) {
                 return single(named.stream().distinct().toList(), name).value();
             }
+        }
+        // PostgreSQL prints a position as its expression. A subquery that is bound again would be computed twice.
+        int selected = map(items, item -> term.hasSubquery() && term.repeats(item.term))
+                .indexOf(true);
+        if (selected >= 0) {
+            return fields.get(selected).value();
         }
         return term instanceof Term.Value ? atPosition(term, fields).value() : block.value(term);
     }
