@@ -76,7 +76,11 @@ public final class SinkBuffers {
     /** Adds a buffer for each partition. The buffers are plain until the next call of {@link #setStepped}. */
     public void onAssigned(Collection<TopicPartition> partitions) {
         partitions.forEach(partition -> plain.put(partition, new PartitionBuffer(partition)));
-        // The high watermarks that were looked up so far lack the new partitions.
+        forgetWatermarks();
+    }
+
+    /** Call it after adding plain buffers, since the high watermarks that were looked up so far lack their partitions. */
+    private void forgetWatermarks() {
         plain.values().forEach(buffer -> buffer.runs.forEach(run -> run.ends = null));
     }
 
@@ -111,7 +115,11 @@ public final class SinkBuffers {
     /** Makes the buffers of the matching topics stepped, and all other buffers plain. */
     void setStepped(Predicate<String> isStepped) {
         move(plain, stepped, isStepped);
+        int plainBefore = plain.size();
         move(stepped, plain, isStepped.negate());
+        if (plain.size() > plainBefore) {
+            forgetWatermarks();
+        }
     }
 
     private static void move(

@@ -42,11 +42,11 @@ class WholeTransactionsTest {
         boolean paused;
 
         Log(int index) {
-            name = new TopicPartition("t", index);
+            name = new TopicPartition("t" + index, index);
         }
 
         void add(String mirror, Object number) {
-            var record = new ConsumerRecord<byte[], byte[]>("t", name.partition(), records.size(), null, null);
+            var record = new ConsumerRecord<byte[], byte[]>(name.topic(), name.partition(), records.size(), null, null);
             if (mirror != null) {
                 record.headers().add(MirrorRecords.OWNER, mirror.getBytes(UTF_8));
             }
@@ -189,7 +189,9 @@ class WholeTransactionsTest {
             lookUps++;
             return random.nextInt(10) == 0
                     ? null
-                    : logs.stream().collect(Collectors.toMap(log -> log.name, log -> (long) log.records.size()));
+                    : logs.stream()
+                            .filter(log -> partitions.contains(log.name))
+                            .collect(Collectors.toMap(log -> log.name, log -> (long) log.records.size()));
         }
     }
 
@@ -198,7 +200,8 @@ class WholeTransactionsTest {
         World world = new World(1);
         Log log = world.logs.get(6);
         IntStream.range(0, 50).forEach(row -> log.add(null, 1));
-        log.records.forEach(record -> record.headers().add(Mirror.ROW_ID, "t".getBytes(UTF_8)));
+        log.records.forEach(
+                record -> record.headers().add(Mirror.ROW_ID, record.topic().getBytes(UTF_8)));
 
         for (int i = 0; i < 30_000 && log.delivered == 0; i++) {
             world.step();
@@ -305,6 +308,27 @@ class WholeTransactionsTest {
         world.drain(4);
 
         assertThat(world.logs).allMatch(log -> log.delivered < 500);
+    }
+
+    @Test
+    void a_begun_transaction_waits_for_its_rest_in_a_topic_that_has_lost_its_positions() {
+        World world = new World(1);
+        Log begun = world.logs.get(0);
+        Log stepped = world.logs.get(1);
+        IntStream.range(0, 20).forEach(row -> begun.add("a", 1));
+        IntStream.range(0, 100).forEach(row -> stepped.add("a", 1));
+        world.buffers.setStepped(stepped.name.topic()::equals);
+        stepped.paused = true;
+        while (world.buffers.firstHeld(begun.name) < 0) {
+            world.step();
+        }
+        assertThat(begun.delivered).isZero();
+
+        world.buffers.setStepped(topic -> false);
+        stepped.paused = false;
+        world.drain(2);
+
+        assertThat(world.torn).isEmpty();
     }
 
     @Test
