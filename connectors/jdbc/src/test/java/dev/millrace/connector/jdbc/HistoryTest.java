@@ -18,6 +18,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,6 +70,7 @@ class HistoryTest {
         private Map<String, String> settings;
         private JdbcSinkTask task;
         private long offset;
+        private String name = "history";
 
         Versions(TestDatabase kind) {
             this.sink = new TestSink(kind.newDatabase());
@@ -78,6 +80,8 @@ class HistoryTest {
         private void start(long memory, boolean keepsHistory) {
             Optional.ofNullable(task).ifPresent(JdbcSinkTask::stop);
             settings = sink.settings(
+                    "name",
+                    name,
                     "history.enable",
                     "" + keepsHistory,
                     "pk.mode",
@@ -102,7 +106,10 @@ class HistoryTest {
             sink.close();
         }
 
-        /** Takes changes such as 3a=x, which gives the row a the value x in the microsecond 3, or 3a for its delete. */
+        /**
+         * Takes changes such as 3a=x, which gives the row a the value x in the microsecond 3, or 3a for its delete. A row with a
+         * capital letter is routed to the table u.
+         */
         private void step(String changes) {
             List<SinkRecord> records = new ArrayList<>();
             for (String change : changes.split(" ", -1)) {
@@ -111,7 +118,8 @@ class HistoryTest {
                 var record =
                         new SinkRecord("t", 0, key.schema(), key, row == null ? null : row.schema(), row, offset++);
                 record.headers().addString(Mirror.TIME, "t@170000000000000" + change.charAt(0));
-                records.add(record);
+                String table = Character.isUpperCase(change.charAt(1)) ? "u" : "t";
+                records.add(record.newRecord(table, 0, key.schema(), key, record.valueSchema(), row, null));
             }
             assertThat(new TestStep(records, 0).deliver(worker, task, () -> {})).isTrue();
         }
@@ -150,6 +158,18 @@ class HistoryTest {
 
             assertThat(versions())
                     .containsExactly("a x 1 2", "a y 2 null", "b x 1 5", "b y 5 null", "c x 1 now", "d x 5 6");
+        }
+
+        @Test
+        void another_sink_ends_the_missing_rows_in_each_table_of_a_routed_topic() {
+            start(Long.MAX_VALUE, true);
+            step("1a=x 1b=x 1A=x 1B=x");
+            name = "another";
+            start(Long.MAX_VALUE, true);
+            step("1a=x 1A=x");
+
+            assertThat(sink.texts("select id from t where valid_to is null")).containsExactly("a");
+            assertThat(sink.texts("select id from u where valid_to is null")).containsExactly("A");
         }
 
         @ParameterizedTest

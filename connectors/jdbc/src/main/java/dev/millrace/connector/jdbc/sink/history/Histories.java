@@ -58,7 +58,7 @@ public final class Histories {
     private final Map<TableName, List<String>> keys = new HashMap<>();
 
     // These fields describe the present attempt at a step.
-    private final Set<String> seen = new HashSet<>();
+    private final Set<TableName> seen = new HashSet<>();
     private final List<Catalog.Table> renewed = new CopyOnWriteArrayList<>();
     private volatile long renewedAtMicros;
     private int begunRenewals;
@@ -116,7 +116,7 @@ public final class Histories {
     }
 
     /**
-     * Registers a record before its row is sent to the database. A topic's first record in a step starts to renew the table (see the class comment), if the
+     * Registers a record before its row is sent to the database. A table's first record in a step starts to renew that table (see the class comment), if the
      * sink has no stored offset for the topic and the table has rows.
      *
      * @param isAtPosition whether the step ends at a position, that is, at a state that the source really had. If not, the record starts no renewal
@@ -124,7 +124,7 @@ public final class Histories {
     public void onRecord(SinkRecord record, Catalog.Table table, boolean isAtPosition) {
         String topic = record.originalTopic();
 
-        if (isAtPosition && seen.add(topic)) {
+        if (isAtPosition) {
             String owner = owners.computeIfAbsent(table.name(), first -> topic);
             if (!owner.equals(topic)) {
                 throw Code.TABLE_MISMATCH.error(
@@ -132,7 +132,7 @@ public final class Histories {
                         table.name(),
                         owner);
             }
-            if (!partitions.hasOffsetOf(topic)) {
+            if (seen.add(table.name()) && !partitions.hasOffsetOf(topic)) {
                 renew(table);
             }
         }
