@@ -490,6 +490,29 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_parent_gets_other_columns_at_once_although_the_sink_has_added_a_foreign_key_to_it() {
+        assumeTrue(
+                kind != TestDatabase.DUCKDB && kind != TestDatabase.SQLITE, "the sink can add and drop foreign keys");
+        Copy.execute(copy.from, """
+                create table t (id int primary key, v int, gone int);
+                create table children (id int primary key, parent int, foreign key (parent) references t (id));
+                insert into t values (1, 5, 5);
+                insert into children values (1, 1)
+                """);
+        copy.run();
+        retire();
+        Copy.execute(copy.from, "alter table t drop column gone;\nupdate t set v = 6");
+        read("t");
+
+        step();
+
+        assertThat(rows("select * from t")).containsExactly("1 6");
+        copy.write();
+        assertThatThrownBy(() -> target("insert into children values (2, 2)"))
+                .hasMessageMatching("(?is).*(foreign|referential).*");
+    }
+
+    @Test
     void a_refilled_column_keeps_its_not_null_until_a_row_has_no_value() {
         source("id int primary key, n int, v int, gone int", "(1, 1, 5, 5)");
         write();

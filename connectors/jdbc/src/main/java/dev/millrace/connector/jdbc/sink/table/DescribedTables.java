@@ -104,7 +104,7 @@ public final class DescribedTables {
 
     /** Drops the constraints that the sink has added to a table, until the load is over. Returns whether any was dropped. */
     public boolean suspendConstraints(TableName table) {
-        return growth.maker(table) != null && new Suspension(statements, notes).suspend(table);
+        return growth.maker(table) != null && new Suspension(statements, notes).suspendAfterRefusal(table);
     }
 
     public boolean separatesKeys() {

@@ -22,14 +22,23 @@ record Suspension(Statements statements, TableNotes notes) {
     private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
 
     /**
-     * Drops the constraints that the sink has added to a table, and returns whether any was dropped. The sink's foreign keys from and to the table are dropped
+     * Drops the constraints that the sink has added to a table. The sink's foreign keys from and to the table are dropped
      * first, since a database may refuse to drop a unique key that a foreign key depends on.
      */
-    boolean suspend(TableName table) {
+    void suspend(TableName table) {
         TableNote own = noteOf(table);
-        if (own == null || own.addedConstraints().isEmpty()) {
-            return false;
+        if (own != null) {
+            suspend(own);
         }
+    }
+
+    /** Does the same after a refused row, but only if the sink has added a constraint to that row's own table. Returns whether any was dropped. */
+    boolean suspendAfterRefusal(TableName table) {
+        TableNote own = noteOf(table);
+        return own != null && !own.addedConstraints().isEmpty() && suspend(own);
+    }
+
+    private boolean suspend(TableNote own) {
         boolean dropped = dropForeignKeys(own, columns -> true);
         return drop(own.origin().name(), each -> true) || dropped;
     }
@@ -52,7 +61,8 @@ record Suspension(Statements statements, TableNotes notes) {
             Predicate<Constraint> isChosen = key -> key.parent() != null
                     && ((note.equals(own) && chosen.test(key.columns()))
                             || (own.isParentOf(key) && chosen.test(key.parent().columns())));
-            dropped |= drop(note.origin().name(), isChosen);
+            dropped |= note.addedConstraints().stream().anyMatch(isChosen)
+                    && drop(note.origin().name(), isChosen);
         }
         return dropped;
     }
