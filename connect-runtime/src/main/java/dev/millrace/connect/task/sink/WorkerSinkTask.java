@@ -101,6 +101,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             }
         });
         nextCommitMs = nowMs + settings.commitIntervalMs();
+        // The connector's orders outlast its tasks, so the requests so far were for earlier tasks.
+        commitRequests = settings.counters().ledger().orders().commitRequests();
     }
 
     @Override

@@ -221,6 +221,16 @@ class WorkerSinkTaskTest {
         }
 
         @Test
+        void shows_no_recovery_by_a_flush_that_was_asked_of_an_earlier_task() {
+            counters.ledger().orders().requestCommit(true);
+            start();
+
+            step();
+
+            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.NONE);
+        }
+
+        @Test
         void forgets_the_error_of_a_put_that_has_succeeded_since() {
             start();
             failing(new RetriableException("the target is down"));
