@@ -603,6 +603,46 @@ class RewindIT {
     }
 
     @Test
+    void a_recomputation_does_not_wait_for_a_sink_behind_a_job_that_is_paused_meanwhile() throws Exception {
+        Files.writeString(folder.resolve("paused.csv"), ROWS);
+        apply("paused", """
+                sources: {in: {path: NAME.csv, topic: NAME-in}}
+                jobs: {sales: {source: Sales.java, settings: {name: NAME}}}
+                sinks: {db: {url: "jdbc:sqlite:NAME.db", from: [NAME-events]}}
+                """);
+        eventually(() -> assertThat(rows(database("paused"), "paused_events")).hasSize(4));
+        var recompute = new OperationRequest(OperationRequest.Action.RECOMPUTE, "paused", List.of(), false);
+        Predicate<String> pausesTheJob = line -> {
+            if (line.startsWith("waiting for paused-sales")
+                    && !new ClusterAdmin(admin)
+                            .withRecords("paused-events"::equals)
+                            .isEmpty()) {
+                run(0, "pause paused-sales");
+            }
+            return false;
+        };
+
+        var settings = Map.<String, Object>of(
+                "bootstrap.servers",
+                server.bootstrapServers(),
+                "transactional.id",
+                "open",
+                "transaction.timeout.ms",
+                600_000);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            // An open transaction in its input keeps the job from catching up.
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("paused-in", "a", "{}")).get();
+
+            assertThat(attempt(new Recompute(), recompute, pausesTheJob))
+                    .anyMatch(line -> line.startsWith("warning: paused-sales is paused"));
+            producer.abortTransaction();
+        }
+        assertThat(rows(database("paused"), "paused_events")).hasSize(4);
+    }
+
+    @Test
     void a_pipeline_is_not_taken_for_a_job_of_its_name() throws IOException {
         Files.writeString(folder.resolve("twin.csv"), ROWS);
         String parts = """

@@ -45,8 +45,8 @@ public final class PipelineWait implements AutoCloseable {
     private static final int IDLE_PAUSES_MAX = 25;
 
     /**
-     * After so many such pauses, about a minute, the wait ends with a warning. The sink may be unable to finish its files, as when a halted part owes it the
-     * rest of a table that it has to replace as a whole.
+     * After so many such pauses, about a minute, the wait ends with a warning. The sink may be unable to finish its files, as when a halted part outside the
+     * operation owes it the rest of a table that it has to replace as a whole.
      */
     private static final int UNFINISHED_PAUSES_MAX = 600;
 
@@ -82,8 +82,12 @@ public final class PipelineWait implements AutoCloseable {
         }
     }
 
-    /** Waits until a job or sink has processed the input that it has now. */
-    public void awaitArrival(DeployedPart part) throws InterruptedException {
+    /**
+     * Waits until a job or sink has processed the input that it has now.
+     *
+     * @param writers the connectors that have to run meanwhile. A sink that replaces a table commits none of the new rows before their writers have finished
+     */
+    public void awaitArrival(DeployedPart part, List<String> writers) throws InterruptedException {
         String name = part.connector();
         Subscriber reader = Objects.requireNonNull(part.reader());
         if (reader.isBlocked(cluster.topicsWithInternal())) {
@@ -96,7 +100,7 @@ public final class PipelineWait implements AutoCloseable {
         var arrival = new Arrival(topic -> reader.isJob() && (!part.reads(topic) || part.writes(topic)), probe);
         boolean writesFiles = worker.worker().plugins().has(worker.config(name), Trait.FILES);
         int idle = 0;
-        while (runs(name) && !hasArrived(part, reader, arrival)) {
+        while (runs(name) && writers.stream().allMatch(this::runs) && !hasArrived(part, reader, arrival)) {
             StatusDetails details = parts.pauseForCommit(part);
             idle = writesFiles && details.current() && Objects.equals(details.lag(), 0L) ? idle + 1 : 0;
             if (idle == UNFINISHED_PAUSES_MAX) {

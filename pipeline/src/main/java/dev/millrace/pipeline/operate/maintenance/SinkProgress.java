@@ -31,7 +31,7 @@ record SinkProgress(OperationContext context, String connector) {
         Stream<DeployedPart> jobs = upstream.stream().filter(part -> part.type() == ConnectorType.JOB);
         try (var wait = new PipelineWait(context)) {
             for (DeployedPart reader : pipeline.inFlowOrder(Stream.concat(jobs, Stream.of(sink)))) {
-                wait.awaitArrival(reader);
+                wait.awaitArrival(reader, List.of());
             }
             return wait.warnings().isEmpty();
         }

@@ -131,7 +131,11 @@ public final class Rewind {
                 wait.awaitUntil(source.source().connector(), () -> source.isRead(worker));
             }
             for (DeployedPart reader : extent.readers()) {
-                wait.awaitArrival(reader);
+                List<String> writers = extent.pipeline().upstream(reader).stream()
+                        .map(DeployedPart::connector)
+                        .filter(extent.connectors()::contains)
+                        .toList();
+                wait.awaitArrival(reader, writers);
             }
             for (DeployedPart sink : extent.sinks()) {
                 awaitReplacement(sink, wait);
