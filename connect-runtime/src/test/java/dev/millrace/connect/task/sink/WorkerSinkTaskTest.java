@@ -227,7 +227,7 @@ class WorkerSinkTaskTest {
 
             step();
 
-            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.NONE);
+            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.IDLE);
         }
 
         @Test
