@@ -84,10 +84,11 @@ class BatchStepsTest {
         task.put(List.of(order(0, 1)));
         sink.database.begin();
         sink.database.execute("UPDATE millrace_sink_offsets SET next_offset = next_offset");
-        List<SinkRecord> batch = List.of(order(1, 2), Worker.record(2, null, null, null, null), order(3, 3));
-        assertThatThrownBy(() -> task.put(batch)).isInstanceOf(RetriableException.class);
+        // A batch in columns makes new records at each attempt.
+        Runnable put = () -> task.put(List.of(order(1, 2), Worker.record(2, null, null, null, null), order(3, 3)));
+        assertThatThrownBy(put::run).isInstanceOf(RetriableException.class);
         sink.database.rollback();
-        task.put(batch);
+        put.run();
         assertThat(tolerant.setAside).hasSize(1);
         assertThat(sink.rows("SELECT id FROM orders ORDER BY id")).containsExactly(1L, 2L, 3L);
     }

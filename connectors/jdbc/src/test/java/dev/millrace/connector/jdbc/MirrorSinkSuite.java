@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.header.ConnectHeaders;
@@ -198,6 +200,27 @@ abstract class MirrorSinkSuite {
         write();
 
         assertThat(rows("select * from t")).containsExactly("1 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_delete_of_a_key_that_only_the_database_refuses_leaves_its_transaction_whole(boolean isStep) {
+        assumeTrue(kind == TestDatabase.POSTGRESQL || kind == TestDatabase.DUCKDB, "the database checks a uuid");
+        target("create table t (id uuid primary key, written_by bigint default txid_current())");
+        var schema = SchemaBuilder.struct().field("id", STRING_SCHEMA).build();
+        for (String id : List.of(new UUID(1, 1).toString(), "abc", new UUID(2, 2).toString())) {
+            Struct row = id.equals("abc") ? null : new Struct(schema).put("id", id);
+            var headers = new ConnectHeaders().add(KeyColumn.header("id"));
+            copy.add("t", STRING_SCHEMA, id, row == null ? null : schema, row, headers);
+        }
+
+        if (isStep) {
+            step();
+        } else {
+            write();
+        }
+
+        assertThat(rows("select count(*), count(distinct written_by) from t")).containsExactly("2 1");
     }
 
     @Test

@@ -290,6 +290,35 @@ class PutStepsTest {
     }
 
     @Test
+    void sets_an_orphan_aside_once_although_the_commit_after_that_fails() {
+        sink.database.execute("CREATE TABLE items (name VARCHAR(3) PRIMARY KEY) AS VALUES 'axe'");
+        sink.database.execute("ALTER TABLE orders ADD FOREIGN KEY (item) REFERENCES items");
+        Worker worker = Worker.tolerant();
+        JdbcSinkTask task = start(worker, "foreign.key.wait.ms", "1000");
+        task.put(List.of(order(BATCH, BATCH, "saw", 1)));
+        task.put(List.of());
+        worker.onSetAside = () -> {
+            worker.onSetAside = () -> {};
+            sink.database.begin();
+            sink.database.execute("UPDATE millrace_sink_offsets SET next_offset = next_offset");
+        };
+
+        for (int offset = BATCH + 1; offset < BATCH + 10; offset++) {
+            nowMs += 60_000;
+            List<SinkRecord> batch = List.of(order(offset, offset, "axe", 1));
+            try {
+                task.put(batch);
+            } catch (RetriableException locked) {
+                sink.database.rollback();
+                task.put(batch);
+            }
+        }
+
+        assertThat(worker.setAside).hasSize(1);
+        assertThat(acknowledged(task, 2)).isGreaterThan(BATCH);
+    }
+
+    @Test
     void lets_a_gathered_child_wait_for_its_parent() {
         sink.database.execute("CREATE TABLE items (name VARCHAR(3) PRIMARY KEY) AS VALUES 'axe'");
         sink.database.execute("ALTER TABLE orders ADD FOREIGN KEY (item) REFERENCES items");

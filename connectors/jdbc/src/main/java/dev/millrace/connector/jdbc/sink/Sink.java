@@ -196,6 +196,7 @@ public final class Sink implements TableWriter {
         steps.rollBack();
         puts.release(assigned);
         parts.rows().onOpened();
+        parts.badRecords().onOpened();
         endIdleTransactions();
         Map<String, String> topicIds = offsets == null ? Map.of() : worker.topicIdsOf(assigned);
         Set<String> topics = assigned.stream().map(TopicPartition::topic).collect(Collectors.toSet());

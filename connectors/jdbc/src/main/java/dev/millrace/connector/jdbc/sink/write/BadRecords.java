@@ -10,8 +10,8 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -32,10 +32,17 @@ public final class BadRecords {
     private final JdbcSinkConfig config;
     private final @Nullable ErrantRecordReporter reporter;
 
-    /** The records of an unfinished batch that are dead letters already. They are compared by identity, since a retried batch has the same objects. */
-    private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** Identifies a record, which may be another object at each attempt. */
+    private record Origin(String topic, int partition, long offset) {
+        static Origin of(SinkRecord record) {
+            return new Origin(record.originalTopic(), record.originalKafkaPartition(), record.originalKafkaOffset());
+        }
+    }
 
-    /** The refused records that an unfinished step leaves out. They are identified by offset, since a restarted step, unlike a batch, gets new objects. */
+    /** The records outside a step that are dead letters already, or are dropped, and that are not committed yet. Further attempts skip them. */
+    private final Set<Origin> skipped = new HashSet<>();
+
+    /** The refused records that an unfinished step leaves out. */
     private OffsetSet leftOut = new OffsetSet();
 
     public BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
@@ -65,9 +72,16 @@ public final class BadRecords {
             throw awaitCorrection(new RefusedRecord(record, reason).problem(), cause);
         }
         setAside(record, reason, cause);
-        if (worker.step() != null) {
+        skip(record);
+    }
+
+    /** Keeps a refused record out of the further attempts at its step or batch, without making it a dead letter. */
+    void skip(SinkRecord record) {
+        if (TableSinkContext.of(context).step() == null) {
+            skipped.add(Origin.of(record));
+        } else {
+            skipped.remove(Origin.of(record));
             leaveOut(record);
-            endBatch();
         }
     }
 
@@ -87,12 +101,12 @@ public final class BadRecords {
     }
 
     boolean isLeftOut(SinkRecord record) {
-        return leftOut.contains(record) || isReported(record);
+        return leftOut.contains(record) || isSkipped(record);
     }
 
-    /** Returns whether a record of the present batch is a dead letter already. */
-    boolean isReported(SinkRecord record) {
-        return reported.contains(record);
+    /** Returns whether an earlier attempt outside a step has made a record a dead letter, or has dropped it. */
+    boolean isSkipped(SinkRecord record) {
+        return !skipped.isEmpty() && skipped.contains(Origin.of(record));
     }
 
     void endStep() {
@@ -103,11 +117,19 @@ public final class BadRecords {
     void setAside(SinkRecord record, Object reason, Exception cause) {
         if (!isLeftOut(record)) {
             new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);
-            reported.add(record);
+            skipped.add(Origin.of(record));
         }
     }
 
-    void endBatch() {
-        reported.clear();
+    /** Forgets records that will not be tried again. */
+    void onCommitted(List<SinkRecord> records) {
+        if (!skipped.isEmpty()) {
+            records.forEach(record -> skipped.remove(Origin.of(record)));
+        }
+    }
+
+    /** Call it when partitions are assigned. Their topics may have been created again, so that the same offsets have other records. */
+    public void onOpened() {
+        skipped.clear();
     }
 }

@@ -93,7 +93,7 @@ final class BatchSteps {
             }
             left = fresh.stream().filter(record -> !done.contains(record)).toList();
         }
-        parts.badRecords().endBatch();
+        parts.badRecords().onCommitted(batch);
     }
 
     /**
@@ -111,7 +111,7 @@ final class BatchSteps {
                             false,
                             (_, alteration) -> alterations.add(alteration),
                             (record, error) -> parts.badRecords().refuse(record, error, error),
-                            item -> items.add(withoutReportedRow(item)));
+                            item -> items.add(withoutSkippedRow(item)));
         } catch (ConnectException e) {
             writeHalving(isWhole ? List.of() : items);
             throw e;
@@ -131,9 +131,9 @@ final class BatchSteps {
         }
     }
 
-    /** Removes the item's row if an earlier attempt has made its record a dead letter. The item then only moves the stored offset. */
-    private Item withoutReportedRow(Item item) {
-        return parts.badRecords().isReported(item.record()) ? new Item(item.record(), null) : item;
+    /** Removes the item's row if an earlier attempt has made its record a dead letter, or has dropped it. The item then only moves the stored offset. */
+    private Item withoutSkippedRow(Item item) {
+        return parts.badRecords().isSkipped(item.record()) ? new Item(item.record(), null) : item;
     }
 
     /** Makes one attempt at a step with all records, and returns whether it is committed. */

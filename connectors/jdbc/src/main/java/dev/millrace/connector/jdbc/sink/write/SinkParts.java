@@ -101,6 +101,8 @@ public record SinkParts(
     void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
         if (rows.isBad(record, row, refusal)) {
             badRecords.refuse(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
+        } else {
+            badRecords.skip(record);
         }
     }
 

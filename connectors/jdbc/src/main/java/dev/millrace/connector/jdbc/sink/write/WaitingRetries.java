@@ -22,7 +22,6 @@ public record WaitingRetries(SinkParts parts) implements WaitingWriter {
         parts.rows().allowTableCheck();
         try {
             parts.waiting().retry(this);
-            parts.badRecords().endBatch();
         } catch (RowPreparer.TablesChangedException e) {
             parts.rows().forget();
         } catch (SinkOffsets.MovedException e) {
@@ -44,8 +43,12 @@ public record WaitingRetries(SinkParts parts) implements WaitingWriter {
 
     private @Nullable Refusal attempt(List<SinkRow> changes, List<WaitingRow> done) {
         List<SinkRecord> records = done.stream().map(WaitingRow::record).toList();
-        return parts.checkingTables(() ->
+        Refusal refusal = parts.checkingTables(() ->
                 parts.transactions().write(handle -> parts.partitions().endWait(handle, records), changes, true));
+        if (refusal == null) {
+            parts.badRecords().onCommitted(records);
+        }
+        return refusal;
     }
 
     @Override
