@@ -466,6 +466,24 @@ abstract class ForeignKeySuite {
     }
 
     @Test
+    void a_bad_record_behind_more_children_than_may_wait_is_set_aside_once() {
+        sink.database.execute("CREATE TABLE zone (id INT PRIMARY KEY)");
+        feed.waitingBytesMax = 10_000;
+        for (String table : List.of("t", "u")) {
+            sink.database.execute(
+                    "CREATE TABLE " + table + " (id INT PRIMARY KEY, z INT, FOREIGN KEY (z) REFERENCES zone (id))");
+            IntStream.range(0, 99).forEach(id -> feed.add(table, "id", id, "z", 1));
+        }
+        feed.delete("u", null);
+        feed.add("zone", "id", 1).start(1, settings("insert", "exactly.once", "true"));
+
+        feed.poll("t", 100).poll("u", 100).drain();
+
+        assertThat(count("u")).isEqualTo(99);
+        assertThat(feed.worker.reasons).hasSize(1);
+    }
+
+    @Test
     void twenty_tables_arrive_exactly_in_any_order_and_through_restarts() {
         Random random = new Random(20);
         List<Integer> order = new ArrayList<>(IntStream.range(0, 20).boxed().toList());

@@ -10,8 +10,8 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -122,7 +122,7 @@ public final class BadRecords {
     }
 
     /** Forgets records that will not be tried again. */
-    void onCommitted(List<SinkRecord> records) {
+    void onCommitted(Collection<SinkRecord> records) {
         if (!skipped.isEmpty()) {
             records.forEach(record -> skipped.remove(Origin.of(record)));
         }

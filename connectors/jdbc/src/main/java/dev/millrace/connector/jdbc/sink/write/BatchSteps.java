@@ -91,9 +91,9 @@ final class BatchSteps {
                 }
                 parts.partitions().reload();
             }
+            parts.badRecords().onCommitted(done);
             left = fresh.stream().filter(record -> !done.contains(record)).toList();
         }
-        parts.badRecords().onCommitted(batch);
     }
 
     /**
