@@ -142,6 +142,19 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_row_that_is_deleted_by_a_wider_key_stays_deleted_beside_a_refused_row() {
+        target("create table t (id bigint primary key, v int check (v > 0))");
+        put("t", 1, 1);
+        copy.add("t", INT64_SCHEMA, 1L, null, null, new ConnectHeaders().add(KeyColumn.header("id")));
+        put("t", 2, -1);
+        put("t", 3, 1);
+
+        copy.writeWhole(Worker.tolerant());
+
+        assertThat(rows("select id from t")).containsExactly("3");
+    }
+
+    @Test
     void a_refused_parent_is_set_aside_once_while_its_child_waits() {
         target("""
                 create table parents (id int primary key, v int check (v > 0));

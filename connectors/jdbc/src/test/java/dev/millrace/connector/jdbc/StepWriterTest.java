@@ -189,6 +189,35 @@ class StepWriterTest {
         }
 
         @Test
+        void one_of_two_new_rows_with_the_same_unique_value_is_set_aside() {
+            worker = Worker.tolerant();
+            start(Long.MAX_VALUE, "create table t (id int primary key, v int unique)");
+            add("t1=5 t2=5");
+
+            boolean isWhole = new TestStep(due, 0).deliver(worker, task, () -> {});
+
+            assertThat(isWhole)
+                    .as("a database without savepoints splits the step")
+                    .isEqualTo(kind != TestDatabase.DUCKDB);
+            assertThat(rows("t")).hasSize(1);
+            assertThat(worker.setAside).hasSize(1);
+        }
+
+        @Test
+        void an_insert_after_the_delete_of_its_key_is_not_blamed_for_another_row() {
+            worker = Worker.tolerant();
+            insertMode = "insert";
+            start(Long.MAX_VALUE, "create table t (id int primary key, v int check (v > 0))");
+            step("t1=1");
+            add("t1 t1=2 t2=-1");
+
+            new TestStep(due, 0).deliver(worker, task, () -> {});
+
+            assertThat(rows("t")).containsExactly("1 2");
+            assertThat(worker.setAside).extracting(SinkRecord::key).containsExactly(2);
+        }
+
+        @Test
         void a_row_with_fewer_fields_leaves_the_others_of_the_row_before() {
             start(1, "create table t (id int primary key, v int check (v > 0), note int)");
             Struct wide = Feed.struct("id", 1, "v", 1, "note", 7);

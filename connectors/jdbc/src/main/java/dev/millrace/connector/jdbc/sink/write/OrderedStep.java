@@ -302,11 +302,11 @@ final class OrderedStep {
 
     /**
      * Returns the rows to write, sorted by rank and table. Records with different record keys may have the same key in the table. The last upsert of such a key
-     * replaces the changes before it.
+     * replaces the changes before it. So does its last delete in a step without a position, whose changes count in the order of their records.
      */
     private List<Change> changesOf(List<Item> items) {
         Deque<Change> changes = new ArrayDeque<>();
-        Set<List<@Nullable Object>> upserted = new HashSet<>();
+        Set<List<@Nullable Object>> replaced = new HashSet<>();
         for (int i = items.size() - 1; i >= 0; i--) {
             Item item = items.get(i);
             SinkRow row = item.row();
@@ -320,8 +320,9 @@ final class OrderedStep {
             if (phase == Phase.NETTING && replacesByKey) {
                 List<@Nullable Object> key =
                         Arrays.<@Nullable Object>asList(row.target().table(), row.key());
-                boolean isReplaced =
-                        row.action() == SinkRow.Action.UPSERT ? !upserted.add(key) : upserted.contains(key);
+                boolean replaces =
+                        row.action() == SinkRow.Action.UPSERT || (!owner.isAtPosition() && isKeyedDelete(row));
+                boolean isReplaced = replaces ? !replaced.add(key) : replaced.contains(key);
                 if (isReplaced && isNetted(row)) {
                     needsAllRows = true;
                     continue;
@@ -365,7 +366,8 @@ final class OrderedStep {
                                 && lastTargets.containsKey(row.target().table()));
     }
 
-    private void writeHalving(List<Change> changes, List<Change> later) {
+    /** Writes rows, and returns whether the database has refused any. It halves refused rows until each of those is alone. */
+    private boolean writeHalving(List<Change> changes, List<Change> later) {
         Refusal refusal = changes.isEmpty()
                 ? null
                 : attempt(bySpelling(changes.stream().map(Change::row).toList()));
@@ -380,8 +382,12 @@ final class OrderedStep {
                     .forEach(later::add);
         } else if (changes.size() > 1) {
             parts.database().contact().onLongWork(this);
-            writeHalving(changes.subList(0, changes.size() / 2), later);
-            writeHalving(changes.subList(changes.size() / 2, changes.size()), later);
+            boolean isInFirstHalf = writeHalving(changes.subList(0, changes.size() / 2), later);
+            boolean isInSecondHalf = writeHalving(changes.subList(changes.size() / 2, changes.size()), later);
+            if (needsTrials && !isInFirstHalf && !isInSecondHalf) {
+                // The trial of one half does not see the rows of the other.
+                throw new GivenUpException("two rows conflict, and the database has no savepoints", true);
+            }
         } else if (owner.isAtPosition() && isLeftOut(changes.get(0).item.record())) {
             parts.badRecords().leaveOut(changes.get(0).item.record());
         } else if (mayPassLater(changes.get(0).row, refusal)) {
@@ -392,6 +398,7 @@ final class OrderedStep {
             parts.refuse(changes.get(0).item.record(), changes.get(0).row, refusal);
             hasSetAside = true;
         }
+        return refusal != null;
     }
 
     /**
@@ -422,10 +429,10 @@ final class OrderedStep {
             }
             throw new GivenUpException("a key refuses a row", true);
         }
-        if (replacesByKey ? needsTrials : refusal.byForeignKey()) {
+        if (needsTrials || (!replacesByKey && refusal.byForeignKey())) {
             throw new GivenUpException(
                     "a key refuses a row, and "
-                            + (replacesByKey
+                            + (needsTrials
                                     ? "the database has no savepoints"
                                     : "the sink does not upsert by the record's key"),
                     true);
