@@ -1,7 +1,10 @@
 package dev.millrace.connect.arrival;
 
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Arrival {
     private final Predicate<String> isIntermediate;
     private final Backlog.Probe probe;
+    private final Set<String> seenTopics = new HashSet<>();
     private @Nullable Map<TopicPartition, Long> goal;
     private long goalsReached;
 
@@ -21,6 +25,24 @@ public final class Arrival {
     public Arrival(Predicate<String> isIntermediate, Backlog.Probe probe) {
         this.isIntermediate = isIntermediate;
         this.probe = probe;
+    }
+
+    /**
+     * Returns the topics of the group for the next look; none while it has no assignment. They include those of earlier looks, since a task that moves to
+     * another member belongs to no member for one generation.
+     *
+     * @param assigned the topics that the group's members have now
+     * @param existing lists the topics of the cluster
+     */
+    public Set<String> topics(Set<String> assigned, Supplier<? extends Set<String>> existing) {
+        if (assigned.isEmpty()) {
+            return assigned;
+        }
+        if (!assigned.containsAll(seenTopics)) {
+            seenTopics.retainAll(existing.get());
+        }
+        seenTopics.addAll(assigned);
+        return Set.copyOf(seenTopics);
     }
 
     /** Takes a look at the present backlog, which must have all partitions of the group. Returns whether all has arrived. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,21 @@ class ArrivalTest {
         @Test
         void is_complete_at_the_first_look_when_it_is_at_rest() {
             assertThat(arrival.isComplete(backlog(5, 5, 5, 5, false))).isTrue();
+        }
+
+        @Test
+        void keeps_the_topic_of_a_moving_task_until_that_topic_is_deleted() {
+            Set<String> input = Set.of(INPUT.topic());
+            Set<String> both = Set.of(INPUT.topic(), REPARTITION.topic());
+
+            assertThat(arrival.topics(both, () -> both)).isEqualTo(both);
+            assertThat(arrival.topics(Set.of(), () -> both))
+                    .as("in a rebalance")
+                    .isEmpty();
+            assertThat(arrival.topics(input, () -> both))
+                    .as("while its task moves")
+                    .isEqualTo(both);
+            assertThat(arrival.topics(input, () -> input)).isEqualTo(input);
         }
 
         @Test

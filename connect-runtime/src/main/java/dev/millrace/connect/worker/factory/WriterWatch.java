@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -57,8 +56,8 @@ final class WriterWatch implements ReplacedTopics.Writers {
     private final ClusterAdmin cluster;
     private final Map<String, List<String>> claims;
 
-    /** By application id. */
-    private final Map<String, Arrival> arrivals = new HashMap<>();
+    /** By the job's config, since a job with another config may read other topics. */
+    private final Map<Map<String, String>, Arrival> arrivals = new HashMap<>();
 
     /** The jobs of the present look. They may read each other in a loop. */
     private final Map<String, State> jobs = new HashMap<>();
@@ -175,7 +174,9 @@ final class WriterWatch implements ReplacedTopics.Writers {
 
     private State follow(ConnectorPlan job, String output) {
         String id = Objects.requireNonNull(job.config().get(AbstractJobConnector.APPLICATION_ID));
-        Set<String> topics = cluster.assignment(id).topics();
+        Arrival arrival =
+                arrivals.computeIfAbsent(job.config(), _ -> new Arrival(topic -> isOwn(topic, job, id), probe));
+        Set<String> topics = arrival.topics(cluster.assignment(id).topics(), cluster::topicsWithInternal);
         List<String> inputs =
                 topics.stream().filter(topic -> !isInternal(topic, id)).toList();
         State before = State.of(inputs.stream().map(input -> stateOf(input, false)));
@@ -188,7 +189,9 @@ final class WriterWatch implements ReplacedTopics.Writers {
                         && isPlain(output)
                         && order.isBehind(job.name()));
         boolean hasOnlySteps = !isPlain(output) && inputs.stream().noneMatch(this::isPlain);
-        return !isAwaited && (hasOnlySteps || hasProcessed(job, id, topics)) ? State.DONE : State.WORKING;
+        return !isAwaited && (hasOnlySteps || arrival.isComplete(backlog(job, id, topics)))
+                ? State.DONE
+                : State.WORKING;
     }
 
     private boolean isInternal(String topic, String applicationId) {
@@ -196,11 +199,13 @@ final class WriterWatch implements ReplacedTopics.Writers {
                 && claims.values().stream().noneMatch(own -> ClaimRules.covers(own, topic));
     }
 
-    private boolean hasProcessed(ConnectorPlan job, String id, Set<String> topics) {
-        Predicate<String> isOwn = topic -> isInternal(topic, id)
+    private boolean isOwn(String topic, ConnectorPlan job, String id) {
+        return isInternal(topic, id)
                 || writersOf(topic).stream().map(ConnectorPlan::name).anyMatch(job.name()::equals);
+    }
+
+    private Backlog backlog(ConnectorPlan job, String id, Set<String> topics) {
         var connector = plugins.connector(job.config()).newInstance(AbstractJobConnector.class);
-        return arrivals.computeIfAbsent(id, _ -> new Arrival(isOwn, probe))
-                .isComplete(cluster.backlog(id, topics, connector::holdsResults));
+        return cluster.backlog(id, topics, connector::holdsResults);
     }
 }

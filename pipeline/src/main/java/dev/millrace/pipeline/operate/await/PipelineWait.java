@@ -115,7 +115,8 @@ public final class PipelineWait implements AutoCloseable {
     /** Returns false also while the brokers don't answer. */
     private boolean hasArrived(DeployedPart part, Subscriber reader, Arrival arrival) {
         try {
-            Set<String> assigned = cluster.assignment(reader.group()).topics();
+            Set<String> assigned =
+                    arrival.topics(cluster.assignment(reader.group()).topics(), cluster::topicsWithInternal);
             if (assigned.isEmpty()) {
                 return cluster.topicsWithInternal().stream().noneMatch(part::reads);
             }

@@ -29,9 +29,10 @@ record SinkProgress(OperationContext context, String connector) {
             return true; // The run has processed all its input.
         }
         Stream<DeployedPart> jobs = upstream.stream().filter(part -> part.type() == ConnectorType.JOB);
+        List<String> writers = upstream.stream().map(DeployedPart::connector).toList();
         try (var wait = new PipelineWait(context)) {
             for (DeployedPart reader : pipeline.inFlowOrder(Stream.concat(jobs, Stream.of(sink)))) {
-                wait.awaitArrival(reader, List.of());
+                wait.awaitArrival(reader, writers);
             }
             return wait.warnings().isEmpty();
         }
