@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,6 +70,15 @@ class SpellingsTest {
         for (String printed : postgres.printed(sql)) {
             compare(printed.replace("public.now()", "now()")); // The oracle's own clock.
         }
+    }
+
+    @Test
+    void a_printed_join_on_values_that_are_not_distinct_keeps_its_key() throws SQLException {
+        String sql = "SELECT a.id FROM events a JOIN paired b ON a.id IS NOT DISTINCT FROM b.id";
+
+        assertThat(postgres.printed(sql))
+                .map(printed -> RandomTables.TABLES.plan(printed).views().get(0).root())
+                .containsOnly(RandomTables.TABLES.plan(sql).views().get(0).root());
     }
 
     private static void compare(String sql) throws SQLException {

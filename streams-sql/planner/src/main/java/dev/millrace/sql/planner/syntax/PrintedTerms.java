@@ -41,6 +41,14 @@ final class PrintedTerms {
                 right.is("array") ? new Term.Call("array", labels, right.line()) : labels.get(0));
     }
 
+    /** Reads {@code NOT a IS DISTINCT FROM b} as {@code a IS NOT DISTINCT FROM b}, which a join can take as its key. */
+    static Term negation(Term not) {
+        Term negated = not.operand(0);
+        return negated.is("is distinct from")
+                ? new Term.Call("is not distinct from", negated.operands(), not.line())
+                : new Term.Call("not", not.operands(), not.line());
+    }
+
     /** Casts a term, but not a whole row to its own type, as in {@code o.*::orders}. */
     static Term cast(Term value, Term type) {
         return value instanceof Term.Name name && name.last().equals("*") && !Functions.isType(type.text())

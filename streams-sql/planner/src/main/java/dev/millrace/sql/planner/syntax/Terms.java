@@ -208,9 +208,10 @@ public final class Terms {
             case "IN" -> in(first, last);
             case "=" -> equal(first, last);
             case "<>" -> first.is("ROW") ? call("not", equal(first, last)) : PrintedTerms.comparison("<>", first, last);
+            case "NOT" -> PrintedTerms.negation(term);
             case "SIMILAR TO" -> new Term.Call("similar", term.operands(), term.line());
             default ->
-                term.function().matches("NOT|I?LIKE|ARRAY|IS .*")
+                term.function().matches("I?LIKE|ARRAY|IS .*")
                         ? new Term.Call(lowerCase, term.operands(), term.line())
                         : term;
         };
