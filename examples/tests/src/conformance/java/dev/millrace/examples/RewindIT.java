@@ -984,7 +984,8 @@ class RewindIT {
             run(0, "reload back --table es_totals --yes");
 
             assertThat(rows(database("back"), "es_totals")).hasSize(2);
-            assertThat(rows(database("back"), "es_events")).anyMatch(row -> row.contains("shop=a"));
+            // Its index has two documents now. Their ids are offsets, so they may have overwritten any of the old rows.
+            assertThat(rows(database("back"), "es_events")).hasSizeGreaterThanOrEqualTo(4);
         }
     }
 
