@@ -984,7 +984,8 @@ class RewindIT {
             run(0, "reload back --table es_totals --yes");
 
             assertThat(rows(database("back"), "es_totals")).hasSize(2);
-            // Its index has two documents now. Their ids are offsets, so they may have overwritten any of the old rows.
+            // es_events was not reloaded, so it keeps its four rows, although its index has only two documents now.
+            // Those documents may have changed any of the rows, since their ids are offsets that the job uses again.
             assertThat(rows(database("back"), "es_events")).hasSizeGreaterThanOrEqualTo(4);
         }
     }

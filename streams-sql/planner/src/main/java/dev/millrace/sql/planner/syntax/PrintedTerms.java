@@ -41,7 +41,7 @@ final class PrintedTerms {
                 right.is("array") ? new Term.Call("array", labels, right.line()) : labels.get(0));
     }
 
-    /** Reads {@code NOT a IS DISTINCT FROM b} as {@code a IS NOT DISTINCT FROM b}, which a join can take as its key. */
+    /** Restores {@code a IS NOT DISTINCT FROM b}, which a join can take as its key, from {@code NOT a IS DISTINCT FROM b}. Other negations stay. */
     static Term negation(Term not) {
         Term negated = not.operand(0);
         return negated.is("is distinct from")
