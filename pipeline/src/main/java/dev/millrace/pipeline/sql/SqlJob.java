@@ -36,6 +36,9 @@ public final class SqlJob implements Job {
     /** The setting with the pause of the input after which the wall clock closes windows. */
     public static final String IDLE_MS = "idle.ms";
 
+    /** The setting with the time between two values of {@code now()}, where that is not part of a filter. */
+    public static final String TICK_MS = "tick.ms";
+
     /** The setting with the result of {@link #wholeTopics}. */
     public static final String WHOLE_TOPICS = "whole.topics";
 
