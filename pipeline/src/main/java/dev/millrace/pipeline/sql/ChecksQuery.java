@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.sql;
 
+import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.type.ValueType;
@@ -53,8 +54,7 @@ public final class ChecksQuery {
         Map<String, List<Table>> inputs = new LinkedHashMap<>();
         // Both are settings, which may have been edited apart.
         for (int i = 0; i < Math.min(names.size(), all.root().inputs().size() / 2); i++) {
-            var examples = new QueryPlan.View(all.result(), all.root().inputs().get(2 * i + 1));
-            inputs.put(title(names.get(i)), new QueryPlan(List.of(examples), null, 1).tables());
+            inputs.put(title(names.get(i)), QueryPlans.tablesOf(all.root().inputs().get(2 * i + 1)));
         }
         return inputs;
     }

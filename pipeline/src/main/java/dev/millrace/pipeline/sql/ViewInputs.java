@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.sql;
 
+import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
@@ -38,7 +39,7 @@ public final class ViewInputs {
             return ChecksQuery.inputsIn(plan, checks);
         }
         Map<String, List<Table>> tables = new LinkedHashMap<>();
-        plan.views().forEach(view -> tables.put(view.result().topic(), new QueryPlan(List.of(view), null, 1).tables()));
+        plan.views().forEach(view -> tables.put(view.result().topic(), QueryPlans.tablesOf(view.root())));
         return tables;
     }
 }

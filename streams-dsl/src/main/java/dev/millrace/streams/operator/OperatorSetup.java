@@ -29,6 +29,9 @@ public interface OperatorSetup {
 
     Operator parent(int parent);
 
+    /** Returns the operator of a node that comes before this one in the task. */
+    Operator operator(PlanNode node);
+
     /** Returns the operator of a parent that is a table. */
     default TableOperator parentTable(int parent) {
         return (TableOperator) parent(parent);

@@ -51,11 +51,17 @@ public sealed interface RelationStep extends Step {
     /**
      * @param graceMs null if the state never expires
      * @param inLocalTime whether the times of its events have no zone
+     * @param keeper null for a step with a store of its own. A step that keeps only failing rows may put them into the store of this node
+     *     upstream, under the name of the store that it does not open
      */
-    record State(StoreSpec store, @Nullable Long graceMs, boolean inLocalTime) {
+    record State(StoreSpec store, @Nullable Long graceMs, boolean inLocalTime, @Nullable PlanNode keeper) {
 
         public State withLocalTime(boolean local) {
-            return new State(store, graceMs, local);
+            return new State(store, graceMs, local, keeper);
+        }
+
+        public State keptBy(@Nullable PlanNode node) {
+            return new State(store, graceMs, inLocalTime, node);
         }
 
         public static State named(String name, @Nullable Long graceMs) {
@@ -63,7 +69,7 @@ public sealed interface RelationStep extends Step {
                     StoreSpec.of(name, Materialized.with(Serdes.ByteArray(), Serdes.ByteArray()), null)
                             .withLayout("relation"),
                     graceMs,
-                    false);
+                    false, null);
         }
     }
 
@@ -77,7 +83,7 @@ public sealed interface RelationStep extends Step {
 
         @Override
         default List<StoreSpec> stores() {
-            return List.of(state().store());
+            return state().keeper() == null ? List.of(state().store()) : List.of();
         }
     }
 
@@ -105,10 +111,11 @@ public sealed interface RelationStep extends Step {
      *
      * @param width a longer row stands for an unreadable record, and ends in the reason. It is bad only if it stays. Null if there are none
      * @param holdsResults whether the end of the input must wait for the report of such rows
+     * @param indexKeys the key's columns, if joins look rows up by them
      */
-    record Upsert(State state, @Nullable Integer width, boolean holdsResults) implements Stateful {
+    record Upsert(State state, @Nullable Integer width, boolean holdsResults, int @Nullable [] indexKeys) implements Stateful {
         public Upsert(State state) {
-            this(state, null, false);
+            this(state, null, false, null);
         }
     }
 
@@ -142,6 +149,7 @@ public sealed interface RelationStep extends Step {
      *
      * @param condition on the columns of both, besides the keys
      * @param tentative whether a pair on which the condition fails is bad only if it stays; not for state that expires
+     * @param leftSource null if the join stores the rows of that side
      */
     record Join(
             State state,
@@ -149,7 +157,7 @@ public sealed interface RelationStep extends Step {
             JoinInput right,
             boolean pairs,
             @Nullable Predicate<@Nullable Object[]> condition,
-            boolean tentative)
+            boolean tentative, @Nullable Source leftSource, @Nullable Source rightSource)
             implements Stateful {
         @Override
         public boolean holdsResults() {
@@ -162,8 +170,19 @@ public sealed interface RelationStep extends Step {
         }
     }
 
-    /** Keeps rows for a {@link Lookup}. */
-    record Index(State state, int[] keys) implements Stateful {}
+    /**
+     * A node upstream in the same task, which has the rows of a join's side by the join's keys: a table, an aggregate or an index.
+     *
+     * @param mapper repeats the steps between that node and the join; it returns null for a row that they drop
+     */
+    record Source(PlanNode node, Function<@Nullable Object[], @Nullable Object @Nullable []> mapper) {}
+
+    /**
+     * Passes rows on, and keeps them for a {@link Lookup}, or for the joins that have it as a {@link Source}.
+     *
+     * @param keepsNulls whether it also keeps the rows with a null in their key
+     */
+    record Index(State state, int[] keys, boolean keepsNulls) implements Stateful {}
 
     /** Joins rows that are only added with the rows that an index has at that moment. */
     record Lookup(

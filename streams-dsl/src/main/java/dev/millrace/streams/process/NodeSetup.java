@@ -133,7 +133,12 @@ final class NodeSetup implements OperatorSetup {
 
     @Override
     public Operator parent(int parent) {
-        return setupOf(node.parents().get(parent)).operator();
+        return operator(node.parents().get(parent));
+    }
+
+    @Override
+    public Operator operator(PlanNode earlierNode) {
+        return setupOf(earlierNode).operator();
     }
 
     @Override

@@ -16,7 +16,7 @@ class ArchitectureTest {
 
     /** A package may use those after it, never those before it. */
     private static final List<String> ORDER =
-            List.of(ROOT + ".translate", ROOT + ".topic", ROOT + ".expression", ROOT + ".plan");
+            List.of(ROOT + ".translate", ROOT + ".optimize", ROOT + ".topic", ROOT + ".expression", ROOT + ".plan");
 
     private static final JavaClasses MAIN = new ClassFileImporter().importPath("target/classes");
 

@@ -41,9 +41,9 @@ final class FailingRows {
     private boolean changedInStep = true;
 
     /** @param report repeats the failure of a row, and applies the policy */
-    FailingRows(RowStore store, int part, OperatorContext context, Consumer<@Nullable Object[]> report) {
+    FailingRows(RowStore store, byte[] prefix, OperatorContext context, Consumer<@Nullable Object[]> report) {
         this.store = store;
-        this.prefix = store.key(part);
+        this.prefix = prefix;
         this.context = context;
         this.report = report;
     }
@@ -56,15 +56,16 @@ final class FailingRows {
     void add(@Nullable Object[] row, long weight) {
         mayHaveRows = true;
         changedInStep = true;
-        StoreEntry.Plain entry = store.entry(Member.concat(prefix, StoredRows.toBytes(row)), StoreEntry.Plain::new);
+        byte[] key = Member.concat(prefix, StoredRows.toBytes(row));
+        var entry = new StoreEntry.Plain(store.get(key));
         long copies = entry.number(0) + weight;
-        if (copies <= 0) {
-            store.set(entry, null);
-        } else if (entry.row == null) {
-            store.set(entry, new Object[] {copies, context.wallClockMs(), toParts(context.inputRecord())});
-        } else {
-            store.set(entry, new Object[] {copies, entry.row[1], entry.row[2]});
+        if (entry.row == null && copies <= 0) {
+            return;
         }
+        @Nullable Object[] value = entry.row == null
+                ? new Object[] {copies, context.wallClockMs(), toParts(context.inputRecord())}
+                : new Object[] {copies, entry.row[1], entry.row[2]};
+        store.put(key, copies <= 0 ? null : StoredRows.toBytes(value), context.wallClockMs());
     }
 
     void onFlush() {
@@ -121,7 +122,7 @@ final class FailingRows {
                     var cause = requireNonNull(entry.row)[2] instanceof List<?> parts ? ofParts(parts) : null;
                     context.setOrigin(new Origin(cause, null, origin.timestampMs(), origin.sourceTimeMs()));
                     report.accept(StoredRows.read(row.key(), prefix.length));
-                    store.set(store.entry(row.key(), StoreEntry.Plain::new), null);
+                    store.put(row.key(), null, context.wallClockMs());
                 } else {
                     hasLaterRows = true;
                 }

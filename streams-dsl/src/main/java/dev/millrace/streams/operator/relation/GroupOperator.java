@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.binary.BinaryOutput;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Aggregates groups. A changed group sends one result for each commit, or with a deadline a single one. A call keeps its values in a bag
  * only if it needs all or distinct ones, or the next extreme after a removal.
  */
-final class GroupOperator extends StatefulOperator {
+final class GroupOperator extends IndexedOperator {
 
     /** The part of the store with the groups. Those of the calls' bags follow, and then those of their scales. */
     private static final int GROUPS = 0;
@@ -142,11 +143,12 @@ final class GroupOperator extends StatefulOperator {
         return distinctWeight(bag(group, at, deadlineMs), value, weight);
     }
 
-    /** Returns the result that was last sent for the group with a row's values in some columns, or null. The groups must have no deadline. */
-    @Nullable
-    Object @Nullable [] lastSent(@Nullable Object[] row, int[] columns) {
+    /** Finds the result that was last sent for a group. The groups must have no deadline. */
+    @Override
+    boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor) {
         Group group = store.peek(store.key(RowStore.NO_DEADLINE, GROUPS, row, columns), reader);
-        return group.pending ? group.sent : result(group, RowStore.NO_DEADLINE);
+        @Nullable Object[] sent = group.pending ? group.sent : result(group, RowStore.NO_DEADLINE);
+        return sent == null || visitor.test(Member.detached(sent, 1));
     }
 
     private Group open(@Nullable Object[] row, int[] columns, long deadlineMs) {
@@ -259,6 +261,7 @@ final class GroupOperator extends StatefulOperator {
             hold(-pendingBytes(group));
             group.sent = null;
             group.pending = false;
+            onChangeSent();
         }
         return pending.isEmpty();
     }

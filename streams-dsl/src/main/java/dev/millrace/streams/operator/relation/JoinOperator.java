@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.Operator;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Joins many rows to many. Each side keeps its rows by key, and with an interval also by segment of time. Without a condition, a row's
  * partners are all rows of the other side's bag. With one, a side that has results of its own stores their number with each row.
- * A side that is an aggregate by the keys has its rows in that operator.
+ * A side whose rows an operator upstream has by the keys stores none, and reads them there.
  */
 final class JoinOperator extends StatefulOperator {
 
@@ -68,7 +69,7 @@ final class JoinOperator extends StatefulOperator {
         private final JoinInput input;
         private final boolean isLeft;
         private final long segmentMs;
-        private final @Nullable GroupOperator groups;
+        private final @Nullable IndexReader index;
 
         /** Those of the current row. */
         private long partners;
@@ -78,7 +79,8 @@ final class JoinOperator extends StatefulOperator {
             JoinInput.Interval interval = input.interval();
             this.input = input;
             this.isLeft = isLeft;
-            this.groups = input.isGroups() ? (GroupOperator) setup.parent(isLeft ? 0 : 1) : null;
+            RelationStep.Source source = isLeft ? step.leftSource() : step.rightSource();
+            this.index = source == null ? null : new IndexReader((IndexedOperator) setup.operator(source.node()), source.mapper(), input.keys());
             this.segmentMs = Math.max(SEGMENT_MS_MIN, interval == null ? 0 : interval.toMs() - interval.fromMs());
         }
 
@@ -88,7 +90,6 @@ final class JoinOperator extends StatefulOperator {
 
         @Override
         void onChange(@Nullable Object[] row, long weight, long timestampMs) {
-            maybeLogNewKeys();
             partners = 0;
             if (input.canMatch(row) && !join(row, weight, timestampMs)) {
                 return;
@@ -100,11 +101,14 @@ final class JoinOperator extends StatefulOperator {
 
         /** Stores the change, and passes it to the partners. Returns false if it is late. */
         private boolean join(@Nullable Object[] row, long weight, long timestampMs) {
-            if (groups != null) {
-                // A group's row is removed before the next one is added.
-                meet(other().bag(0, row, input.keys()), weight < 0 ? 1 : 0, row, weight, timestampMs);
+            if (index != null) {
+                // The number matters only if it is 0 before or after the change.
+                long ownRows = other().input.alone() == Alone.NONE ? 0 : index.count(row, input.keys(), Math.abs(weight));
+                meet(0, ownRows, row, weight, timestampMs);
+                index.onReceived(row, weight);
                 return true;
             }
+            maybeLogNewKeys();
             JoinInput.Interval interval = input.interval();
             long timeMs = interval == null ? 0 : RowTimes.toMillis(requireNonNull(row[interval.column()]));
             if (interval != null && dropsAsLate(row, timeMs + interval.lateMs(), timestampMs)) {
@@ -114,7 +118,7 @@ final class JoinOperator extends StatefulOperator {
             long first = interval == null ? 0 : Math.floorDiv(timeMs + interval.fromMs(), segmentMs);
             long last = interval == null ? 0 : Math.floorDiv(timeMs + interval.toMs(), segmentMs);
             for (long segment = first; segment <= last; segment++) {
-                meet(other().bag(segment, row, input.keys()), own.size(), row, weight, timestampMs);
+                meet(segment, own.size(), row, weight, timestampMs);
             }
             Member member = Member.of(Bytes.EMPTY, row);
             member.partners = countsPartners() ? partners : 0;
@@ -123,9 +127,6 @@ final class JoinOperator extends StatefulOperator {
         }
 
         private RowBag bag(long segment, @Nullable Object[] row, int[] keys) {
-            if (groups != null) {
-                return RowBag.detached(store, groups.lastSent(row, keys));
-            }
             JoinInput.Interval interval = input.interval();
             long deadlineMs = interval == null ? RowStore.NO_DEADLINE : (segment + 1) * segmentMs + interval.keptMs();
             return store.bag(store.key(deadlineMs, isLeft ? 0 : 1, row, keys));
@@ -135,14 +136,17 @@ final class JoinOperator extends StatefulOperator {
             return step.condition() != null && input.alone() != Alone.NONE;
         }
 
-        private void meet(RowBag candidates, long ownRows, @Nullable Object[] row, long weight, long timestampMs) {
+        /** Passes a change to its partners in one segment of the other side. */
+        private void meet(long segment, long ownRows, @Nullable Object[] row, long weight, long timestampMs) {
             Side other = other();
+            IndexReader shared = other.index;
+            RowBag candidates = shared == null ? other.bag(segment, row, input.keys()) : null;
             boolean turnsOthers = other.input.alone() != Alone.NONE && (ownRows == 0 || ownRows + weight == 0);
             if (step.condition() == null && !step.pairs() && !turnsOthers) {
-                partners = candidates.size();
+                partners = shared == null ? requireNonNull(candidates).size() : shared.count(row, input.keys(), 0);
                 return;
             }
-            candidates.scan(partner -> {
+            Predicate<Member> visitor = partner -> {
                 @Nullable Object[] pair = isLeft ? Rows.concat(row, partner.row()) : Rows.concat(partner.row(), row);
                 if (holds(pair, Math.multiplyExact(weight, partner.copies))) {
                     partners += partner.copies;
@@ -150,12 +154,17 @@ final class JoinOperator extends StatefulOperator {
                     if (other.countsPartners()) {
                         before = partner.partners;
                         partner.partners += weight;
-                        candidates.add(partner, 0);
+                        requireNonNull(candidates).add(partner, 0);
                     }
                     other.onMatch(partner, before, pair, weight, timestampMs);
                 }
                 return true;
-            });
+            };
+            if (shared == null) {
+                requireNonNull(candidates).scan(visitor);
+            } else {
+                shared.scan(row, input.keys(), visitor);
+            }
         }
 
         /** Sends the results of a stored row that gains or loses partners. */

@@ -20,21 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Joins each row with the present rows of an index, and keeps nothing. */
 final class LookupOperator extends RelationOperator {
 
-    static final class Index extends StatefulOperator {
-
-        private final int[] keys;
-
-        Index(OperatorSetup setup, RelationStep.Index step) {
-            super(setup, step);
-            this.keys = step.keys();
-        }
-
-        @Override
-        void onChange(@Nullable Object[] row, long weight, long timestampMs) {
-            bag(store, row, keys).add(Member.of(Bytes.EMPTY, row), weight);
-        }
-    }
-
     private final RelationStep.Lookup step;
     private final RowStore index;
     private boolean matched;
@@ -42,19 +27,14 @@ final class LookupOperator extends RelationOperator {
     LookupOperator(OperatorSetup setup, RelationStep.Lookup step) {
         super(setup);
         this.step = step;
-        this.index = (RowStore)
-                setup.store(step.index(), step.index().step().stores().get(0).name());
-    }
-
-    private static RowBag bag(RowStore store, @Nullable Object[] row, int[] keys) {
-        return store.bag(store.key(RowStore.NO_DEADLINE, 0, row, keys));
+        this.index = StatefulOperator.storeOf(step.index(), setup);
     }
 
     @Override
     void onChange(@Nullable Object[] row, long weight, long timestampMs) {
         matched = false;
         if (step.left().canMatch(row)) {
-            bag(index, row, step.left().keys()).scan(partner -> {
+            IndexOperator.bag(index, row, step.left().keys()).scan(partner -> {
                 @Nullable Object[] pair = Rows.concat(row, partner.row());
                 if (matches(step.condition(), pair, weight)) {
                     matched = true;
@@ -85,7 +65,7 @@ final class LookupOperator extends RelationOperator {
         @Nullable Object[][] joined = new Object[step.rightWidth()][batch.size()];
         for (int at = 0; at < batch.size(); at++) {
             batch.copyRow(at, keys, row);
-            RowBag partners = left.canMatch(row) ? bag(index, row, left.keys()) : null;
+            RowBag partners = left.canMatch(row) ? IndexOperator.bag(index, row, left.keys()) : null;
             // Rows with one key share an inline partner. Any other would be copied for each of them.
             if (partners != null && partners.size() == 1 && partners.isInline()) {
                 @Nullable

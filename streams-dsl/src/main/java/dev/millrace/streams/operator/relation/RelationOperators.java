@@ -31,7 +31,7 @@ public final class RelationOperators {
         } else if (step instanceof RelationStep.Join join) {
             return new JoinOperator(setup, join);
         } else if (step instanceof RelationStep.Index index) {
-            return new LookupOperator.Index(setup, index);
+            return new IndexOperator(setup, index);
         } else if (step instanceof RelationStep.Lookup lookup) {
             return new LookupOperator(setup, lookup);
         } else if (step instanceof RelationStep.PartialAggregate partial) {

@@ -66,8 +66,7 @@ final class ResultOperator extends RelationOperator {
         this.stored = keeper == null
                 ? null
                 : new StoredChanges(
-                        (RowStore) setup.store(
-                                keeper, keeper.step().stores().get(0).name()),
+                        StatefulOperator.storeOf(keeper, setup),
                         name,
                         context);
     }

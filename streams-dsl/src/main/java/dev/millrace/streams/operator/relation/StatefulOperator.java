@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
@@ -28,6 +29,9 @@ abstract class StatefulOperator extends RelationOperator {
 
     final RowStore store;
 
+    /** Null if the store is the operator's own. Else only {@link FailingRows} may use it, and their keys begin with this. */
+    private final byte @Nullable [] guestPrefix;
+
     private final boolean expires;
     private final boolean holdsResults;
     private final long graceMs;
@@ -47,7 +51,9 @@ abstract class StatefulOperator extends RelationOperator {
     StatefulOperator(OperatorSetup setup, RelationStep.Stateful step) {
         super(setup);
         StoreSpec spec = step.state().store();
-        this.store = setup.openStore(spec, opened -> new RowStore(opened, memory));
+        PlanNode keeper = step.state().keeper();
+        this.store = keeper == null ? setup.openStore(spec, opened -> new RowStore(opened, memory)) : storeOf(keeper, setup);
+        this.guestPrefix = keeper == null ? null : store.guestKey(RowStore.Guest.FAILING_ROWS, spec.name());
         this.expires = step.expires();
         this.behindClockMs = step.state().inLocalTime() ? WESTMOST_ZONE_MS : 0;
         this.holdsResults = expires && step.holdsResults();
@@ -59,9 +65,13 @@ abstract class StatefulOperator extends RelationOperator {
                 expires && !setup.waitsForWatermark() ? setup.taskTime().streamTime() : null;
     }
 
+    static RowStore storeOf(PlanNode node, OperatorSetup setup) {
+        return ((StatefulOperator) setup.operator(node)).store;
+    }
+
     /** Keeps failing rows in a part of the store, and has them reported in time. Call it at most once. */
     final FailingRows keepFailingRows(int part, Consumer<@Nullable Object[]> report) {
-        failingRows = new FailingRows(store, part, context, report);
+        failingRows = new FailingRows(store, guestPrefix == null ? store.key(part) : guestPrefix, context, report);
         return failingRows;
     }
 
@@ -84,7 +94,7 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public final long spillableBytes(boolean maySend) {
-        return super.spillableBytes(maySend) + store.spillableBytes(!isEmitting() && (maySend || !keepsEntries()));
+        return guestPrefix != null ? 0 : super.spillableBytes(maySend) + store.spillableBytes(!isEmitting() && (maySend || !keepsEntries()));
     }
 
     @Override
@@ -166,7 +176,9 @@ abstract class StatefulOperator extends RelationOperator {
         if (failingRows != null) {
             failingRows.onFlush();
         }
-        store.flush(context.wallClockMs());
+        if (guestPrefix == null) {
+            store.flush(context.wallClockMs());
+        }
         return true;
     }
 }

@@ -67,7 +67,7 @@ final class StoredChanges {
     StoredChanges(RowStore store, String result, OperatorContext context) {
         this.store = store;
         this.context = context;
-        this.prefix = store.key(Long.MAX_VALUE, 0, new Object[] {result}, new int[] {0});
+        this.prefix = store.guestKey(RowStore.Guest.RESULT_CHANGES, result);
     }
 
     void start() {

@@ -1,5 +1,13 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.operator.relation.store.RowBag;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.record.stored.SortKeys;
+import dev.millrace.streams.plan.relation.Rows;
+import org.apache.kafka.common.utils.Bytes;
+import java.util.function.Predicate;
+import java.util.UUID;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.RecordFailedException;
@@ -13,17 +21,38 @@ import java.util.Objects;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the row of a record key. An unreadable record removes the row, and waits for its own replacement. */
-final class UpsertOperator extends StatefulOperator {
+/**
+ * Replaces the row of a record key. An unreadable record removes the row, and waits for its own replacement.
+ *
+ * <p>Joins may look rows up by the table's key columns, which normally give the record key. A row for which they don't, as after a
+ * transform of the key, is a stray. It is stored a second time, by the values of those columns.
+ */
+final class UpsertOperator extends IndexedOperator {
+
+    // The parts of the store behind that of the unreadable records.
+    private static final int STRAYS = 1;
+    private static final int HAS_STRAYS = 2;
+
 
     private final int width;
 
     /** Its keys begin with a deadline, unlike those of records. */
     private final @Nullable FailingRows unreadable;
 
+    private final int @Nullable [] indexKeys;
+
+    /** Null until the store is read. */
+    private @Nullable Boolean hasStrays;
+
+    /** While a change is sent: its record key, and the row before it. */
+    private byte @Nullable [] changingKey;
+
+    private @Nullable Object @Nullable [] changingRow;
+
     UpsertOperator(OperatorSetup setup, RelationStep.Upsert step) {
         super(setup, step);
         this.width = Objects.requireNonNullElse(step.width(), Integer.MAX_VALUE);
+        this.indexKeys = step.indexKeys();
         this.unreadable = step.width() == null ? null : keepFailingRows(0, this::report);
     }
 
@@ -36,8 +65,55 @@ final class UpsertOperator extends StatefulOperator {
         @Nullable Object[] after = weight < 0 ? null : Arrays.copyOf(keyed, last);
         if (!Arrays.deepEquals(before, after) || (after != null && after.length > width)) {
             store.set(entry, after);
+            changingKey = key;
+            changingRow = before;
             replace(readable(key, before, -1), readable(key, after, 1), timestampMs);
+            changingKey = null;
+            keepIfStray(key, before, -1);
+            keepIfStray(key, after, 1);
+            onChangeSent();
         }
+    }
+
+    @Override
+    boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor) {
+        byte[] key = recordKey(row, columns);
+        @Nullable Object[] found = Arrays.equals(key, changingKey) ? changingRow : store.peek(key, StoreEntry.Plain::new).row;
+        boolean hasKey = found != null && found.length <= width && !(hasStrays() && isStray(key, found));
+        return (!hasKey || visitor.test(Member.detached(requireNonNull(found), 1)))
+                && (!hasStrays() || strays(row, columns).scan(visitor));
+    }
+
+    private void keepIfStray(byte[] key, @Nullable Object @Nullable [] row, long weight) {
+        if (indexKeys != null && row != null && row.length <= width && isStray(key, row)) {
+            if (!hasStrays()) {
+                store.put(store.key(HAS_STRAYS), new byte[] {1}, context.wallClockMs());
+                hasStrays = true;
+            }
+            strays(row, indexKeys).add(Member.of(Bytes.EMPTY, row), weight);
+        }
+    }
+
+    private boolean isStray(byte[] key, @Nullable Object[] row) {
+        return !Arrays.equals(key, recordKey(row, requireNonNull(indexKeys)));
+    }
+
+    private boolean hasStrays() {
+        if (hasStrays == null) {
+            hasStrays = store.get(store.key(HAS_STRAYS)) != null;
+        }
+        return hasStrays;
+    }
+
+    private RowBag strays(@Nullable Object[] row, int[] columns) {
+        return store.bag(store.key(RowStore.NO_DEADLINE, STRAYS, row, columns));
+    }
+
+    /** Returns the record key that has the values of some columns, in the form of {@link ReadOperator}. Record keys are read as whole numbers and texts. */
+    private static byte[] recordKey(@Nullable Object[] row, int[] columns) {
+        List<@Nullable Object> parts = Arrays.asList(Rows.select(row, columns));
+        parts.replaceAll(part -> part instanceof UUID ? part.toString() : part);
+        return SortKeys.of(parts);
     }
 
     /** Returns a row, or else counts its unreadable record and returns null. */

@@ -6,15 +6,13 @@ import org.jspecify.annotations.Nullable;
  * A side of a join of relations.
  *
  * @param required the columns in which a null leaves a row without partners
- * @param isGroups whether the parent is an aggregate by the keys. The join then looks rows up there, and stores none of this side
  */
 public record JoinInput(
         int width,
         int[] keys,
         int[] required,
         Alone alone,
-        @Nullable Interval interval,
-        boolean isGroups) {
+        @Nullable Interval interval) {
 
     /** The rows that are a result by themselves. */
     public enum Alone {
@@ -32,11 +30,6 @@ public record JoinInput(
     public record Interval(int column, long fromMs, long toMs, long lateMs, long keptMs) {}
 
     public boolean canMatch(@Nullable Object[] row) {
-        for (int column : required) {
-            if (row[column] == null) {
-                return false;
-            }
-        }
-        return interval == null || row[interval.column] != null;
+        return !Rows.hasNull(row, required) && (interval == null || row[interval.column] != null);
     }
 }

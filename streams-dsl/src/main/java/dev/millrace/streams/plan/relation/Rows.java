@@ -8,6 +8,15 @@ public final class Rows {
 
     private Rows() {}
 
+    public static boolean hasNull(@Nullable Object[] row, int[] columns) {
+        for (int column : columns) {
+            if (row[column] == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public static @Nullable Object[] concat(@Nullable Object[] left, @Nullable Object[] right) {
         @Nullable Object[] both = Arrays.copyOf(left, left.length + right.length, Object[].class);
         System.arraycopy(right, 0, both, left.length, right.length);

@@ -82,6 +82,13 @@ class RandomQueriesTest {
         check(view, 1 + random.nextInt(3), FEW_ROWS, random, "seed " + seed);
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void so_do_projects_that_share_joins_and_indexes(int seed) throws SQLException {
+        var random = new Random(new SplittableRandom(seed).nextLong());
+        check(new RandomProjects(random).views(), random.nextInt(3) == 0 ? 2 : 1, 4, random, "seed " + seed);
+    }
+
     static Stream<String> forms() throws IOException {
         return Postgres.cases("queries.txt");
     }

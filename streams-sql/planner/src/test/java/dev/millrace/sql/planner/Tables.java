@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner;
 
+import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Catalog;
@@ -20,6 +21,9 @@ public final class Tables implements Catalog {
 
     /** The name of a query that is no view. */
     public static final String RESULT = "result";
+
+    /** A view whose name begins with this gets no topic. */
+    public static final String STEP = "step";
 
     private final Map<String, Table> tables = new LinkedHashMap<>();
 
@@ -63,7 +67,7 @@ public final class Tables implements Catalog {
 
     /** Returns the plan as a job gets it, which is from its stored form. */
     public QueryPlan plan(String sql, Long graceMs, int partitions) {
-        return PlanJson.read(PlanJson.write(
-                QueryPlans.of(new CalcitePlanner().plan(sql, RESULT, this), name -> name, graceMs, partitions)));
+        List<Query> outputs = new CalcitePlanner().plan(sql, RESULT, this).stream().filter(view -> !view.name().startsWith(STEP)).toList();
+        return PlanJson.read(PlanJson.write(QueryPlans.of(outputs, name -> name, graceMs, partitions)));
     }
 }

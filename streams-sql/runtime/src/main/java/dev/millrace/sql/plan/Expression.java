@@ -1,5 +1,6 @@
 package dev.millrace.sql.plan;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
@@ -15,6 +16,22 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Expression {
 
     SqlType type();
+
+    /** Returns this expression with another one in the place of each column. */
+    default Expression replacing(Function<Reference, Expression> columns) {
+        return switch (this) {
+            case Reference column -> columns.apply(column);
+            case Literal literal -> literal;
+            case Call(String function, List<Expression> arguments, SqlType type) ->
+                new Call(function, arguments.stream().map(argument -> argument.replacing(columns)).toList(), type);
+        };
+    }
+
+    /** Returns whether a user's function is part of this expression. Such a function may be slow, or count its calls. */
+    default boolean callsUserCode() {
+        return this instanceof Call call
+                && (UserFunction.isId(call.function()) || call.arguments().stream().anyMatch(Expression::callsUserCode));
+    }
 
     record Reference(int column, SqlType type) implements Expression {}
 

@@ -1,5 +1,6 @@
 package dev.millrace.sql.plan;
 
+import java.util.Objects;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,21 @@ public record Join(
         return kind == Kind.SEMI || kind == Kind.ANTI ? left.columns() : bothColumns();
     }
 
+    /** Returns the key's columns in the first input (0) or the second (1). */
+    public List<Integer> keysOf(int input) {
+        return keys.stream().map(input == 0 ? Key::left : Key::right).toList();
+    }
+
+    /** Returns whether a row of the first input (0) or the second (1) can be a result by itself, depending on its partners. */
+    public boolean preserves(int input) {
+        return switch (kind) {
+            case INNER -> false;
+            case FULL -> true;
+            case RIGHT -> input == 1;
+            case LEFT, SEMI, ANTI -> input == 0;
+        };
+    }
+
     /** Returns the columns that the condition sees. */
     public List<Column> bothColumns() {
         return Stream.concat(left.columns().stream(), right.columns().stream()).toList();
@@ -49,5 +65,10 @@ public record Join(
     @Override
     public List<Node> inputs() {
         return List.of(left, right);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(kind, keys, condition, columns());
     }
 }

@@ -1,5 +1,9 @@
 package dev.millrace.sql.plan;
 
+import java.util.function.Predicate;
+import java.util.Set;
+import java.util.SequencedSet;
+import java.util.LinkedHashSet;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.millrace.rows.type.ValueType;
@@ -7,7 +11,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A relational operator. Numbers are positions among the columns of its input. Equal nodes of a plan are computed once. */
+/**
+ * A relational operator. Numbers are positions among the columns of its input. Equal nodes of a plan are computed once.
+ *
+ * <p>Views that read the same views make a graph whose paths may be exponentially many. So code that goes through a plan visits each node
+ * once, as {@link #inOrder} does, and the hash of a node with several inputs leaves them out.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 @JsonSubTypes({
     @JsonSubTypes.Type(Node.Scan.class),
@@ -16,6 +25,7 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(Node.Project.class),
     @JsonSubTypes.Type(Node.Unnest.class),
     @JsonSubTypes.Type(Node.Union.class),
+    @JsonSubTypes.Type(Index.class),
     @JsonSubTypes.Type(Join.class),
     @JsonSubTypes.Type(Aggregate.class),
     @JsonSubTypes.Type(Rank.class),
@@ -32,9 +42,28 @@ public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Un
 
     List<Node> inputs();
 
+    /** Returns some nodes and all below them, each once and after its inputs. */
+    static SequencedSet<Node> inOrder(List<Node> roots) {
+        SequencedSet<Node> nodes = new LinkedHashSet<>();
+        roots.forEach(root -> collect(root, nodes));
+        return nodes;
+    }
+
+    private static void collect(Node node, Set<Node> nodes) {
+        if (!nodes.contains(node)) {
+            node.inputs().forEach(input -> collect(input, nodes));
+            nodes.add(node);
+        }
+    }
+
+    /** Returns whether this node or one below it meets a condition. */
+    default boolean contains(Predicate<Node> wanted) {
+        return inOrder(List.of(this)).stream().anyMatch(wanted);
+    }
+
     /** A node with one input. Unless it says otherwise, it has the input's columns, and adds its own behind them. */
     sealed interface Unary extends Node
-            permits Filter, Project, Unnest, Aggregate, Rank, Over, Window, Session, Timed, Recursion.Levels {
+            permits Filter, Project, Unnest, Index, Aggregate, Rank, Over, Window, Session, Timed, Recursion.Levels {
 
         Node input();
 
@@ -101,6 +130,11 @@ public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Un
         @Override
         public List<Column> columns() {
             return inputs.get(0).columns();
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * inputs.size() + columns().hashCode();
         }
     }
 }

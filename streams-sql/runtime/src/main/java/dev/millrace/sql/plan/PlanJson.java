@@ -1,5 +1,8 @@
 package dev.millrace.sql.plan;
 
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -11,6 +14,14 @@ public final class PlanJson {
     private static final ObjectMapper JSON =
             new ObjectMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
 
+    /** Writes a node once, with a number that stands for it afterwards. Earlier releases wrote each use of a node in full, and no numbers. */
+    private static final ObjectMapper NUMBERED = JSON.copy().addMixIn(Node.class, Numbered.class);
+
+    private static final Pattern FIRST_NUMBER = Pattern.compile("\"root\":\\{\"is\":\"\\w+\",\"node\":1,");
+
+    @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class, property = "node")
+    private interface Numbered {}
+
     private PlanJson() {}
 
     /** Returns whether a text begins as a stored plan does. */
@@ -20,7 +31,7 @@ public final class PlanJson {
 
     public static String write(QueryPlan plan) {
         try {
-            String json = JSON.writeValueAsString(plan);
+            String json = NUMBERED.writeValueAsString(plan);
             if (json.getBytes(StandardCharsets.UTF_8).length > LongSettings.BYTES_MAX) {
                 throw new SqlException("the plan has more than " + (LongSettings.BYTES_MAX >> 20)
                         + " MB: split the views into several jobs");
@@ -33,7 +44,8 @@ public final class PlanJson {
 
     public static QueryPlan read(String json) {
         try {
-            return JSON.readValue(LongSettings.unpack(json), QueryPlan.class);
+            String plain = LongSettings.unpack(json);
+            return (FIRST_NUMBER.matcher(plain).find() ? NUMBERED : JSON).readValue(plain, QueryPlan.class);
         } catch (IOException | IllegalArgumentException e) {
             throw new SqlException(
                     "the stored plan is damaged or from a later release: upgrade the worker, or apply with --recompute",

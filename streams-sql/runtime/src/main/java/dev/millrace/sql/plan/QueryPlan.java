@@ -1,5 +1,6 @@
 package dev.millrace.sql.plan;
 
+import java.util.SequencedSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,15 +15,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param graceMs how late an event may be; null if results are corrected for ever
  * @param partitions of the state; with 1, one task computes all of it
+ * @param sharesStores whether a step that keeps only failing rows puts them into a store upstream; false in the plans of earlier releases
  */
-public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions) {
+public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions, boolean sharesStores) {
+
+    public QueryPlan(List<View> views, @Nullable Long graceMs, int partitions) {
+        this(views, graceMs, partitions, true);
+    }
 
     public record View(Table result, Node root) {}
 
     /** Returns each table that is read, with the columns of all its scans. */
     public List<Table> tables() {
+        return tablesBelow(roots());
+    }
+
+    /** Does the same as {@link #tables} for some nodes. */
+    public static List<Table> tablesBelow(List<Node> roots) {
         Map<String, Table> byTopic = new LinkedHashMap<>();
-        for (Node node : nodes()) {
+        for (Node node : Node.inOrder(roots)) {
             if (node instanceof Node.Scan scan) {
                 byTopic.merge(
                         scan.table().topic(),
@@ -49,15 +60,10 @@ public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions
 
     /** Returns the nodes, each after its inputs. */
     public Set<Node> nodes() {
-        Set<Node> nodes = new LinkedHashSet<>();
-        views.forEach(view -> collect(view.root(), nodes));
-        return nodes;
+        return Node.inOrder(roots());
     }
 
-    private static void collect(Node node, Set<Node> nodes) {
-        if (!nodes.contains(node)) {
-            node.inputs().forEach(input -> collect(input, nodes));
-            nodes.add(node);
-        }
+    private List<Node> roots() {
+        return views.stream().map(View::root).toList();
     }
 }

@@ -1,5 +1,8 @@
 package dev.millrace.sql.plan;
 
+import java.util.Set;
+import java.util.SequencedSet;
+import java.util.HashSet;
 import java.util.List;
 
 /**
@@ -18,10 +21,16 @@ public record Recursion(Levels levels, Node next) implements Node {
      */
     public record Levels(Node input, String name, String id, boolean distinct) implements Node.Unary {}
 
-    /** Returns whether a node is part of a loop. */
-    public static boolean encloses(Node node) {
-        return node instanceof Levels
-                || (!(node instanceof Recursion) && node.inputs().stream().anyMatch(Recursion::encloses));
+    /** Returns the nodes that are part of a loop, given all nodes after their inputs. */
+    public static Set<Node> loopsAmong(Set<Node> nodes) {
+        Set<Node> inLoops = new HashSet<>();
+        for (Node node : nodes) {
+            if (node instanceof Levels
+                    || (!(node instanceof Recursion) && node.inputs().stream().anyMatch(inLoops::contains))) {
+                inLoops.add(node);
+            }
+        }
+        return inLoops;
     }
 
     @Override

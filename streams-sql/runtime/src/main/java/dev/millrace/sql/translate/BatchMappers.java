@@ -19,11 +19,11 @@ final class BatchMappers {
 
     /** Returns null for another node, and for one with a user's function, which may be slow or count its calls. */
     static @Nullable UnaryOperator<RelationBatch> of(Node node, Translation translation) {
-        if (node instanceof Node.Filter filter && isBuiltIn(filter.condition())) {
+        if (node instanceof Node.Filter filter && !filter.condition().callsUserCode()) {
             Function<RelationBatch, BatchColumn> condition = column(filter.condition(), translation);
             return batch -> batch.filter(condition.apply(batch));
         } else if (node instanceof Node.Project project
-                && project.values().stream().allMatch(BatchMappers::isBuiltIn)) {
+                && project.values().stream().noneMatch(Expression::callsUserCode)) {
             List<Function<RelationBatch, BatchColumn>> columns = project.values().stream()
                     .map(value -> column(value, translation))
                     .toList();
@@ -49,9 +49,4 @@ final class BatchMappers {
         return value instanceof Expression.Reference reference ? IntStream.of(reference.column()) : IntStream.empty();
     }
 
-    private static boolean isBuiltIn(Expression value) {
-        return !(value instanceof Expression.Call call)
-                || (!UserFunction.isId(call.function())
-                        && call.arguments().stream().allMatch(BatchMappers::isBuiltIn));
-    }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.sql.translate;
 
+import java.util.Map;
+import java.util.HashMap;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
@@ -10,35 +12,49 @@ import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Timed;
 
 /** Derives how the rows of a node change. */
-record Changes(EventTimes times) {
+final class Changes {
+
+    private final EventTimes times;
+    private final Map<Node, Boolean> retracting = new HashMap<>();
+
+    Changes(EventTimes times) {
+        this.times = times;
+    }
+
+    EventTimes times() {
+        return times;
+    }
 
     /** Returns whether the node ever removes a row. */
     boolean retracts(Node node) {
-        if (node instanceof Node.Scan scan) {
-            return scan.table().changing();
-        } else if (node instanceof Aggregate aggregate) {
-            return times.deadline(aggregate.input(), aggregate.groups()) == null
-                    && (!aggregate.calls().isEmpty() || retracts(aggregate.input()));
-        } else if (node instanceof Session) {
-            return times.graceMs() == null;
-        } else if (node instanceof Join join
-                && (join.lookup() || (join.kind() != Join.Kind.INNER && join.kind() != Join.Kind.SEMI))) {
-            return !join.lookup();
+        Boolean known = retracting.get(node);
+        if (known == null) {
+            known = derive(node);
+            retracting.put(node, known);
         }
-        return node instanceof Rank
-                || node instanceof Over
-                || node instanceof Timed
-                || node instanceof Recursion.Levels
-                || node.inputs().stream().anyMatch(this::retracts);
+        return known;
     }
 
-    /** Returns whether the node or one below it has results of several rows. */
+    private boolean derive(Node node) {
+        return switch (node) {
+            case Node.Scan scan -> scan.table().changing();
+            case Aggregate aggregate ->
+                times.deadline(aggregate.input(), aggregate.groups()) == null
+                        && (!aggregate.calls().isEmpty() || retracts(aggregate.input()));
+            case Session _ -> times.graceMs() == null;
+            case Join join when join.lookup() -> false;
+            case Join join when join.kind() != Join.Kind.INNER && join.kind() != Join.Kind.SEMI -> true;
+            case Rank _, Over _, Timed _, Recursion.Levels _ -> true;
+            default -> node.inputs().stream().anyMatch(this::retracts);
+        };
+    }
+
+    /** Returns whether the node has results of several rows. */
     static boolean combinesRows(Node node) {
         return node instanceof Join
                 || node instanceof Aggregate
                 || node instanceof Rank
                 || node instanceof Over
-                || node instanceof Session
-                || node.inputs().stream().anyMatch(Changes::combinesRows);
+                || node instanceof Session;
     }
 }

@@ -58,7 +58,7 @@ final class EventTimes {
         Set<Node> nodes = plan.nodes();
         for (Node node : nodes) {
             if (node instanceof Join join && join.lookup()) {
-                addLookedUp(join.right());
+                QueryPlan.tablesBelow(List.of(join.right())).forEach(table -> lookedUp.add(table.topic()));
             }
         }
         for (Node node : nodes) {
@@ -71,13 +71,6 @@ final class EventTimes {
                 choose(join.right(), join.interval().right());
             }
         }
-    }
-
-    private void addLookedUp(Node node) {
-        if (node instanceof Node.Scan scan) {
-            lookedUp.add(scan.table().topic());
-        }
-        node.inputs().forEach(this::addLookedUp);
     }
 
     private void choose(Node node, int column) {
@@ -244,16 +237,14 @@ final class EventTimes {
             return List.of();
         } else if (node instanceof Node.Scan scan) {
             Table table = requireNonNull(tables.get(scan.table().topic()));
-            Expression own = replace(
-                    value,
-                    read -> new Expression.Reference(
+            Expression own = value.replacing(read -> new Expression.Reference(
                             table.columns().indexOf(scan.columns().get(read.column())), read.type()));
             return table.changing() || lookedUp.contains(table.topic())
                     ? List.of()
                     : List.of(new Definition(table.topic(), own));
         } else if (node instanceof Node.Project project) {
             return define(
-                    project.input(), replace(value, read -> project.values().get(read.column())));
+                    project.input(), value.replacing(read -> project.values().get(read.column())));
         } else if (node instanceof Node.Union) {
             List<List<Definition>> all =
                     node.inputs().stream().map(input -> define(input, value)).toList();
@@ -282,15 +273,4 @@ final class EventTimes {
                 : !(value instanceof Expression.Reference read && read.column() >= columns);
     }
 
-    private static Expression replace(Expression value, Function<Expression.Reference, Expression> columns) {
-        if (value instanceof Expression.Call call) {
-            return new Expression.Call(
-                    call.function(),
-                    call.arguments().stream()
-                            .map(argument -> replace(argument, columns))
-                            .toList(),
-                    call.type());
-        }
-        return value instanceof Expression.Reference read ? columns.apply(read) : value;
-    }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
@@ -24,11 +25,19 @@ public final class Explanation {
     private static final String INDENT = "  ";
 
     private final Changes changes;
+    private final Set<Node> inLoops;
+    private final Set<Node> growing = new HashSet<>();
     private final Set<Node> shown = new HashSet<>();
     private final StringBuilder text = new StringBuilder();
 
     private Explanation(QueryPlan plan) {
         this.changes = new Changes(new EventTimes(plan));
+        this.inLoops = Recursion.loopsAmong(plan.nodes());
+        for (Node node : plan.nodes()) {
+            if (grows(node)) {
+                growing.add(node);
+            }
+        }
     }
 
     public static String of(QueryPlan plan) {
@@ -72,6 +81,8 @@ public final class Explanation {
             return scan.table().changing() ? "keeps these columns of each row" : null;
         } else if (node instanceof Join join) {
             return join.lookup() ? "keeps the second input; " + bound(join.right()) : stateOfSides(join);
+        } else if (node instanceof Index index) {
+            return index.stored() ? keeps("all rows, once for several joins", node) : "finds the rows that its input keeps";
         } else if (node instanceof Aggregate aggregate) {
             boolean retracts = changes.retracts(aggregate.input());
             boolean hasValues = aggregate.calls().stream()
@@ -112,8 +123,8 @@ public final class Explanation {
     }
 
     private @Nullable String stateOfSides(Join join) {
-        boolean keepsLeft = !JoinTranslator.readsGroups(join, true, changes.times());
-        boolean keepsRight = !JoinTranslator.readsGroups(join, false, changes.times());
+        boolean keepsLeft = JoinTranslator.indexOf(join, 0, changes.times(), inLoops) == null;
+        boolean keepsRight = JoinTranslator.indexOf(join, 1, changes.times(), inLoops) == null;
         if (keepsLeft == keepsRight) {
             return keepsLeft ? keeps("both inputs", join) : null;
         }
@@ -127,11 +138,11 @@ public final class Explanation {
                 + (changes.times().expires(node) ? "bounded by grace" : bound(new Node.Union(node.inputs())));
     }
 
-    private static String bound(Node rows) {
+    private String bound(Node rows) {
         return grows(rows) ? "grows without a bound" : "bounded by the tables";
     }
 
-    private static boolean grows(Node node) {
+    private boolean grows(Node node) {
         if (node instanceof Node.Scan scan) {
             return !scan.table().changing();
         }
@@ -141,7 +152,7 @@ public final class Explanation {
         boolean isLimited =
                 (node instanceof Aggregate aggregate && aggregate.groups().isEmpty())
                         || (node instanceof Rank rank && rank.groups().isEmpty());
-        return !isLimited && node.inputs().stream().anyMatch(Explanation::grows);
+        return !isLimited && node.inputs().stream().anyMatch(growing::contains);
     }
 
     private static boolean keepsRecentRows(Expression condition, Node input) {

@@ -1,5 +1,7 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.plan.Index;
+import java.util.Set;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
@@ -21,19 +23,15 @@ final class JoinTranslator {
     private JoinTranslator() {}
 
     static Placed translate(Join join, Translation translation) {
-        JoinInput left = input(join, true, translation.times);
-        JoinInput right = input(join, false, translation.times);
+        JoinInput left = input(join, 0, translation.times);
+        JoinInput right = input(join, 1, translation.times);
         Predicate<@Nullable Object[]> condition =
                 join.condition() == null ? null : RowTranslator.condition(join.condition(), translation);
-        Placed leftRows = translation.placeBy(
-                translation.rowsOf(join.left()),
-                join.keys().stream().map(Join.Key::left).toList());
-        Placed rightRows = translation.rowsOf(join.right());
-        List<Integer> rightKeys = join.keys().stream().map(Join.Key::right).toList();
+        Placed leftRows = place(join, 0, translation);
         if (join.lookup()) {
             Placed index = translation
-                    .exchange(rightRows, rightKeys, true)
-                    .then("present rows", new RelationStep.Index(translation.state("lookup"), right.keys()));
+                    .exchange(translation.rowsOf(join.right()), join.keysOf(1), true)
+                    .then("present rows", new RelationStep.Index(translation.state("lookup"), right.keys(), true));
             return leftRows.then(
                     NodeText.name(join), new RelationStep.Lookup(index.rows().node(), left, right.width(), condition));
         }
@@ -42,68 +40,67 @@ final class JoinTranslator {
                 && RowTranslator.canFail(List.of(join.condition()))
                 && !translation.times.expires(join)
                 && join.inputs().stream().anyMatch(translation.changes::retracts);
-        var step = new RelationStep.Join(translation.state("join", join), left, right, pairs, condition, tentative);
+        RelationStep.Source leftSource = source(join, 0, translation);
+        RelationStep.Source rightSource = source(join, 1, translation);
+        RelationStep.State state = leftSource != null && rightSource != null
+                ? translation.failures("join", leftRows.rows())
+                : translation.state("join", join);
         Relation joined = Relation.of(
                 NodeText.name(join),
-                step,
-                List.of(
-                        leftRows.rows(),
-                        translation.placeBy(rightRows, rightKeys).rows()));
+                new RelationStep.Join(state, left, right, pairs, condition, tentative, leftSource, rightSource),
+                List.of(leftRows.rows(), place(join, 1, translation).rows()));
         return new Placed(joined, right.alone() == Alone.NONE ? leftRows.by() : null);
     }
 
-    /** Returns whether a side is an aggregate by the keys, whose state the join can read instead of keeping a copy. */
-    static boolean readsGroups(Join join, boolean isLeft, EventTimes times) {
-        if (join.lookup() || times.of(join) != null || !(side(join, isLeft) instanceof Aggregate aggregate)) {
-            return false;
+    static Placed translate(Index index, Translation translation) {
+        Placed rows = translation.rowsOf(index.input());
+        return index.stored()
+                ? translation.placeBy(rows, index.keys()).then(NodeText.name(index), new RelationStep.Index(translation.state("index"), Translation.array(index.keys()), false))
+                : rows;
+    }
+
+    /** The rows of an index are in their task already, and no topic may come between it and the join. */
+    private static Placed place(Join join, int input, Translation translation) {
+        Node side = join.inputs().get(input);
+        Placed rows = translation.rowsOf(side);
+        return Index.below(side) == null ? translation.placeBy(rows, join.keysOf(input)) : rows.by(join.keysOf(input));
+    }
+
+    private static RelationStep.@Nullable Source source(Join join, int input, Translation translation) {
+        Node index = indexOf(join, input, translation.times, translation.inLoops);
+        return index == null
+                ? null
+                : new RelationStep.Source(translation.rowsOf(index).rows().node(), RowTranslator.between(index, join.inputs().get(input), translation));
+    }
+
+    /** Returns the node in whose store the join finds the rows of one side; null if the join stores them. */
+    static @Nullable Node indexOf(Join join, int input, EventTimes times, Set<Node> inLoops) {
+        Node side = join.inputs().get(input);
+        if (join.lookup() || times.of(join) != null || !(side instanceof Aggregate aggregate)) {
+            return Index.below(side);
         }
-        int[] keys = join.keys().stream().mapToInt(column(isLeft)).toArray();
-        boolean countsPartners = join.condition() != null && alone(join, isLeft) != Alone.NONE;
-        return keys.length > 0
-                && Arrays.equals(
-                        keys, IntStream.range(0, aggregate.groups().size()).toArray())
+        // Jobs with a grace period and those of earlier releases have no index nodes. These rules decide on their stores, and must not change.
+        boolean readsGroups = !aggregate.groups().isEmpty()
+                && join.keysOf(input).equals(IntStream.range(0, aggregate.groups().size()).boxed().toList())
                 && times.deadline(aggregate.input(), aggregate.groups()) == null
-                && !countsPartners
-                && !Recursion.encloses(join)
-                && !dependsOn(side(join, !isLeft), aggregate);
+                && (join.condition() == null || !join.preserves(input))
+                && !inLoops.contains(join)
+                && !join.inputs().get(1 - input).contains(aggregate::equals);
+        return readsGroups ? aggregate : null;
     }
 
-    /** Such a side would look a group up while its change is half sent. */
-    private static boolean dependsOn(Node node, Aggregate aggregate) {
-        return node.equals(aggregate) || node.inputs().stream().anyMatch(input -> dependsOn(input, aggregate));
-    }
-
-    private static Node side(Join join, boolean isLeft) {
-        return isLeft ? join.left() : join.right();
-    }
-
-    private static ToIntFunction<Join.Key> column(boolean isLeft) {
-        return isLeft ? Join.Key::left : Join.Key::right;
-    }
-
-    private static Alone alone(Join join, boolean isLeft) {
-        return switch (join.kind()) {
-            case INNER -> Alone.NONE;
-            case FULL -> Alone.UNMATCHED;
-            case LEFT, ANTI -> isLeft ? Alone.UNMATCHED : Alone.NONE;
-            case RIGHT -> isLeft ? Alone.NONE : Alone.UNMATCHED;
-            case SEMI -> isLeft ? Alone.MATCHED : Alone.NONE;
-        };
-    }
-
-    private static JoinInput input(Join join, boolean isLeft, EventTimes times) {
+    private static JoinInput input(Join join, int input, EventTimes times) {
         EventTimes.JoinTimes intervals = join.lookup() ? null : times.of(join);
-        ToIntFunction<Join.Key> column = column(isLeft);
         int[] required = join.keys().stream()
                 .filter(key -> !key.nullsMatch())
-                .mapToInt(column)
+                .mapToInt(input == 0 ? Join.Key::left : Join.Key::right)
                 .toArray();
+        Alone preserved = join.kind() == Join.Kind.SEMI ? Alone.MATCHED : Alone.UNMATCHED;
         return new JoinInput(
-                side(join, isLeft).columns().size(),
-                join.keys().stream().mapToInt(column).toArray(),
+                join.inputs().get(input).columns().size(),
+                Translation.array(join.keysOf(input)),
                 required,
-                alone(join, isLeft),
-                intervals == null ? null : isLeft ? intervals.left() : intervals.right(),
-                readsGroups(join, isLeft, times));
+                join.preserves(input) ? preserved : Alone.NONE,
+                intervals == null ? null : input == 0 ? intervals.left() : intervals.right());
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
@@ -69,6 +70,8 @@ final class NodeText {
                             at -> as(
                                     ExpressionText.of(project.values().get(at), input),
                                     project.names().get(at)));
+        } else if (node instanceof Index index) {
+            return "INDEX" + clause(" BY ", list(index.keys(), name));
         } else if (node instanceof Node.Unnest unnest) {
             return "UNNEST(" + ExpressionText.of(unnest.array(), input) + ")";
         } else if (node instanceof Aggregate aggregate) {

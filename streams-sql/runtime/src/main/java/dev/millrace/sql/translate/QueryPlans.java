@@ -1,5 +1,10 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.optimize.UnusedColumns;
+import dev.millrace.sql.optimize.JobOptimizer;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.ArrayList;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -31,21 +36,21 @@ public final class QueryPlans {
      */
     public static QueryPlan of(
             List<Query> queries, UnaryOperator<String> topicOfName, @Nullable Long graceMs, int partitions) {
-        Function<Function<Query, Table>, QueryPlan> withResults = result -> new QueryPlan(
+        var draft = new QueryPlan(
                 queries.stream()
-                        .map(query -> new QueryPlan.View(result.apply(query), query.root()))
+                        .map(query -> new QueryPlan.View(new Table(query.name(), "", List.of(), List.of(), true), query.root()))
                         .toList(),
                 graceMs,
                 partitions);
-        QueryPlan draft = withResults.apply(query -> new Table(query.name(), "", List.of(), List.of(), true));
         if (draft.tables().isEmpty()) {
             throw new SqlException("the query reads no table: name one after FROM")
                     .at(queries.get(0).line());
         }
         var changes = new Changes(new EventTimes(draft));
+        Set<Node> checked = new HashSet<>();
         for (Query query : queries) {
             try {
-                check(query.root(), changes);
+                check(query.root(), changes, checked);
             } catch (SqlException e) {
                 throw e.at(query.line());
             }
@@ -56,22 +61,35 @@ public final class QueryPlans {
                             + OR_NO_GRACE)
                     .at(queries.get(0).line());
         }
-        return withResults.apply(query -> new Table(
-                query.name(),
-                topicOfName.apply(query.name()),
-                query.root().columns().stream().map(column -> column.with(null)).toList(),
-                keyOf(query.root()),
-                changes.retracts(query.root())));
+        // Results are derived from the views as they were written, so that no other view changes their keys.
+        var keys = new UniqueKeys(false);
+        List<Node> roots = JobOptimizer.apply(queries.stream().map(Query::root).toList(), graceMs != null, partitions);
+        List<QueryPlan.View> views = new ArrayList<>();
+        for (Query query : queries) {
+            var result = new Table(
+                    query.name(),
+                    topicOfName.apply(query.name()),
+                    query.root().columns().stream().map(column -> column.with(null)).toList(),
+                    keyOf(query.root(), keys),
+                    changes.retracts(query.root()));
+            views.add(new QueryPlan.View(result, roots.get(views.size())));
+        }
+        return new QueryPlan(List.copyOf(views), graceMs, partitions);
     }
 
-    private static List<String> keyOf(Node root) {
+    /** Returns the tables that a node of a plan reads, with only the columns that it needs itself. */
+    public static List<Table> tablesOf(Node root) {
+        return QueryPlan.tablesBelow(UnusedColumns.drop(List.of(root)));
+    }
+
+    private static List<String> keyOf(Node root, UniqueKeys known) {
         List<Column> columns = root.columns();
         // Other results keep their row ids, since their existing targets have a column for those.
         boolean isDocument = root instanceof Node.Project project
                 && project.values().stream()
                         .anyMatch(value -> value instanceof Expression.Call call
                                 && call.function().matches("jsonb?_(build_.*|concat|delete|strip_nulls)|.*to_jsonb?"));
-        List<List<Integer>> keys = UniqueKeys.of(root);
+        List<List<Integer>> keys = known.keysOf(root);
         return (keys.isEmpty() && isDocument ? UniqueKeys.withShortGroups(root) : keys)
                 .stream()
                         .limit(1)
@@ -80,14 +98,17 @@ public final class QueryPlans {
                         .toList();
     }
 
-    private static void check(Node node, Changes changes) {
-        node.inputs().forEach(input -> check(input, changes));
+    private static void check(Node node, Changes changes, Set<Node> checked) {
+        if (!checked.add(node)) {
+            return;
+        }
+        node.inputs().forEach(input -> check(input, changes, checked));
         EventTimes times = changes.times();
         if (node instanceof Join join && join.lookup()) {
             require(
                     !changes.retracts(join.left()),
                     "FOR SYSTEM_TIME enriches events, but the rows before it can change: use a plain JOIN");
-            require(!hasValues(join.right()), "FOR SYSTEM_TIME can't look up VALUES: use a plain JOIN");
+            require(!join.right().contains(Node.Values.class::isInstance), "FOR SYSTEM_TIME can't look up VALUES: use a plain JOIN");
         } else if (times.graceMs() == null) {
             return;
         } else if (node instanceof Window window) {
@@ -109,10 +130,6 @@ public final class QueryPlans {
                                 + OR_NO_GRACE);
             }
         }
-    }
-
-    private static boolean hasValues(Node node) {
-        return node instanceof Node.Values || node.inputs().stream().anyMatch(QueryPlans::hasValues);
     }
 
     private static void requireEventTime(boolean holds, Node input, int column, Changes changes) {

@@ -1,5 +1,6 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
@@ -37,35 +38,23 @@ public final class QueryTopology {
     }
 
     private static Placed translate(Node node, ScanTranslator scans, Translation translation) {
-        if (node instanceof Node.Scan scan) {
-            return scans.translate(scan);
-        } else if (node instanceof Node.Values values) {
-            return scans.translate(values);
-        } else if (node instanceof Node.Filter filter) {
-            return RowTranslator.translate(filter, translation);
-        } else if (node instanceof Node.Project project) {
-            return RowTranslator.translate(project, translation);
-        } else if (node instanceof Node.Unnest unnest) {
-            return RowTranslator.translate(unnest, translation);
-        } else if (node instanceof Node.Union union) {
-            return RowTranslator.translate(union, translation);
-        } else if (node instanceof Join join) {
-            return JoinTranslator.translate(join, translation);
-        } else if (node instanceof Aggregate aggregate) {
-            return GroupTranslator.translate(aggregate, translation);
-        } else if (node instanceof Rank rank) {
-            return GroupTranslator.translate(rank, translation);
-        } else if (node instanceof Over over) {
-            return new OverTranslator(over).translate(translation);
-        } else if (node instanceof Timed timed) {
-            return new TimedTranslator(timed).translate(translation);
-        } else if (node instanceof Recursion.Levels levels) {
-            return RecursionTranslator.translate(levels, translation);
-        } else if (node instanceof Recursion recursion) {
-            return RecursionTranslator.translate(recursion, translation);
-        } else if (node instanceof Window window) {
-            return WindowTranslator.translate(window, translation);
-        }
-        return WindowTranslator.translate((Session) node, translation);
+        return switch (node) {
+            case Node.Scan scan -> scans.translate(scan);
+            case Node.Values values -> scans.translate(values);
+            case Node.Filter filter -> RowTranslator.translate(filter, translation);
+            case Node.Project project -> RowTranslator.translate(project, translation);
+            case Node.Unnest unnest -> RowTranslator.translate(unnest, translation);
+            case Node.Union union -> RowTranslator.translate(union, translation);
+            case Index index -> JoinTranslator.translate(index, translation);
+            case Join join -> JoinTranslator.translate(join, translation);
+            case Aggregate aggregate -> GroupTranslator.translate(aggregate, translation);
+            case Rank rank -> GroupTranslator.translate(rank, translation);
+            case Over over -> new OverTranslator(over).translate(translation);
+            case Timed timed -> new TimedTranslator(timed).translate(translation);
+            case Recursion.Levels levels -> RecursionTranslator.translate(levels, translation);
+            case Recursion recursion -> RecursionTranslator.translate(recursion, translation);
+            case Window window -> WindowTranslator.translate(window, translation);
+            case Session session -> WindowTranslator.translate(session, translation);
+        };
     }
 }

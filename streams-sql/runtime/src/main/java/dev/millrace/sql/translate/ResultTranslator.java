@@ -78,16 +78,8 @@ final class ResultTranslator {
                                 needsRowIds(view) ? Mirror.TRANSACTION : null,
                                 replaces,
                                 empty,
-                                result.changing() ? nearestState(rows.rows().node()) : null))
+                                result.changing() ? Translation.nearestStore(rows.rows()) : null))
                 .then("INTO " + result.topic(), new Step.Sink(result.topic(), format.resultKeys(result), values));
-    }
-
-    /** Jobs have stored changes there, so the same plan must always lead to the same node. */
-    private static @Nullable PlanNode nearestState(PlanNode rows) {
-        return rows.lineage().stream()
-                .filter(node -> node.step() instanceof RelationStep.Stateful)
-                .findFirst()
-                .orElse(null);
     }
 
     /** Appends the key with one form of each number. In another partition, the tombstone of 1.0 could follow the row of 1.00. */

@@ -1,5 +1,7 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.streams.record.UnfitValueException;
+import java.util.function.Function;
 import dev.millrace.sql.expression.Evaluator;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
@@ -22,12 +24,7 @@ final class RowTranslator {
     private RowTranslator() {}
 
     static Placed translate(Node.Filter filter, Translation translation) {
-        Predicate<@Nullable Object[]> condition = condition(filter.condition(), translation);
-        return compute(filter, canFail(List.of(filter.condition())), translation, (row, results) -> {
-            if (condition.test(row)) {
-                results.accept(row);
-            }
-        });
+        return compute(filter, canFail(List.of(filter.condition())), translation, filter(filter, translation));
     }
 
     static Placed translate(Node.Project project, Translation translation) {
@@ -73,10 +70,41 @@ final class RowTranslator {
     }
 
     static Placed compute(Node.Unary node, boolean canFail, Translation translation, RelationStep.RowMapper mapper) {
+        Placed rows = translation.rowsOf(node.input());
         Step step = canFail && translation.changes.retracts(node.input())
-                ? new RelationStep.ComputeTentative(translation.state("failures"), mapper)
+                ? new RelationStep.ComputeTentative(translation.failures("failures", rows.rows()), mapper)
                 : new RelationStep.Compute(mapper, BatchMappers.of(node, translation));
-        return translation.rowsOf(node.input()).then(NodeText.name(node), step);
+        return rows.then(NodeText.name(node), step);
+    }
+
+    /** Returns the projections and filters from one node up to another as a function. It gives null for a row that they drop, or on which they fail. */
+    static Function<@Nullable Object[], @Nullable Object @Nullable []> between(Node lower, Node upper, Translation translation) {
+        if (upper.equals(lower)) {
+            return row -> row;
+        }
+        var earlier = between(lower, upper.inputs().getFirst(), translation);
+        RelationStep.RowMapper last = upper instanceof Node.Filter filter ? filter(filter, translation) : projection(((Node.Project) upper).values(), translation);
+        return row -> {
+            @Nullable Object[] input = earlier.apply(row);
+            @Nullable Object[] @Nullable [] result = new Object[1][];
+            try {
+                if (input != null) {
+                    last.apply(input, only -> result[0] = only);
+                }
+            } catch (UnfitValueException reportedByItsOperator) {
+                return null;
+            }
+            return result[0];
+        };
+    }
+
+    private static RelationStep.RowMapper filter(Node.Filter filter, Translation translation) {
+        Predicate<@Nullable Object[]> condition = condition(filter.condition(), translation);
+        return (row, results) -> {
+            if (condition.test(row)) {
+                results.accept(row);
+            }
+        };
     }
 
     static Predicate<@Nullable Object[]> condition(Expression condition, Translation translation) {

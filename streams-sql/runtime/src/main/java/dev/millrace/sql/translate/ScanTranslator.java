@@ -1,5 +1,7 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.plan.Index;
+import java.util.HashMap;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Evaluator;
@@ -44,11 +46,19 @@ final class ScanTranslator {
     private final Translation translation;
     private final Map<Table, Relation> byTable = new LinkedHashMap<>();
 
+    /** The key's columns of each table in which joins look rows up. */
+    private final Map<Table, int[]> indexKeys = new HashMap<>();
+
     ScanTranslator(Translation translation, StreamsBuilder builder, RowFormat format) {
         this.translation = translation;
         QueryPlan plan = translation.plan;
         plan.tables().forEach(table -> byTable.put(table, read(table, builder, format)));
-        if (plan.partitions() == 1 && plan.nodes().stream().anyMatch(this::hasState)) {
+        for (Node node : plan.nodes()) {
+            if (node instanceof Index(Node.Scan scan, var keys, boolean stored) && !stored) {
+                indexKeys.put(scan.table(), Translation.array(keys));
+            }
+        }
+        if (plan.partitions() == 1 && (plan.nodes().stream().anyMatch(this::hasState) || plan.views().stream().anyMatch(view -> view.result().changing()))) {
             Map<String, List<Table>> byTopic = byTable.keySet().stream()
                     .collect(Collectors.groupingBy(this::gatheredIn, TreeMap::new, Collectors.toList()));
             byTopic.forEach(this::gather);
@@ -61,7 +71,7 @@ final class ScanTranslator {
     private RelationStep.Upsert upsert(Table table) {
         boolean holdsResults = translation.plan.partitions() > 1 && !translation.times.goesFirst(table);
         return new RelationStep.Upsert(
-                translation.state("table"), table.columns().size(), holdsResults);
+                translation.state("table"), table.columns().size(), holdsResults, indexKeys.get(table));
     }
 
     private boolean hasState(Node node) {

@@ -1,5 +1,8 @@
 package dev.millrace.sql.translate;
 
+import org.jspecify.annotations.Nullable;
+import dev.millrace.streams.plan.PlanNode;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Environment;
@@ -28,6 +31,8 @@ final class Translation {
     private final Map<Node, Placed> built = new HashMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
 
+    final Set<Node> inLoops;
+
     /** Whether the present node is in the loop of a recursion, which no topic may cut. */
     private boolean inLoop;
 
@@ -36,10 +41,11 @@ final class Translation {
         this.plan = plan;
         this.times = new EventTimes(plan);
         this.changes = new Changes(times);
+        this.inLoops = Recursion.loopsAmong(plan.nodes());
     }
 
     void add(Node node, Supplier<Placed> rows) {
-        inLoop = Recursion.encloses(node);
+        inLoop = inLoops.contains(node);
         built.put(node, inLoop ? rows.get().by(List.of()) : rows.get());
         inLoop = false;
     }
@@ -60,6 +66,19 @@ final class Translation {
     RelationStep.State state(String kind, Node node) {
         return RelationStep.State.named(next(kind), times.expires(node) ? times.graceMs() : null)
                 .withLocalTime(times.areLocal());
+    }
+
+    /** Returns the state of a step that keeps only failing rows. It needs no store if its input has one. */
+    RelationStep.State failures(String kind, Relation input) {
+        return state(kind).keptBy(plan.sharesStores() ? nearestStore(input) : null);
+    }
+
+    /** Returns the nearest node upstream in the same task that has a store. Jobs have data there, so the same plan must always lead to the same node. */
+    static @Nullable PlanNode nearestStore(Relation rows) {
+        return rows.node().lineage().stream()
+                .filter(node -> node.step() instanceof RelationStep.Stateful step && !step.stores().isEmpty())
+                .findFirst()
+                .orElse(null);
     }
 
     private String next(String kind) {

@@ -1,5 +1,7 @@
 package dev.millrace.sql.translate;
 
+import java.util.Map;
+import java.util.HashMap;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -20,7 +22,9 @@ final class UniqueKeys {
 
     private final boolean shortensGroups;
 
-    private UniqueKeys(boolean shortensGroups) {
+    private final Map<Node, List<List<Integer>>> known = new HashMap<>();
+
+    UniqueKeys(boolean shortensGroups) {
         this.shortensGroups = shortensGroups;
     }
 
@@ -34,12 +38,17 @@ final class UniqueKeys {
         return new UniqueKeys(true).keysOf(node);
     }
 
-    private List<List<Integer>> keysOf(Node node) {
-        return derive(node)
+    List<List<Integer>> keysOf(Node node) {
+        List<List<Integer>> keys = known.get(node);
+        if (keys == null) {
+            keys = derive(node)
                 .map(key -> key.stream().distinct().sorted().toList())
                 .distinct()
                 .limit(KEYS_MAX)
                 .toList();
+            known.put(node, keys);
+        }
+        return keys;
     }
 
     private Stream<List<Integer>> derive(Node node) {

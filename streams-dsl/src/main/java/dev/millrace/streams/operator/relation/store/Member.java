@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation.store;
 
+import org.apache.kafka.common.utils.Bytes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
@@ -28,6 +29,14 @@ public final class Member extends StoreEntry {
     /** Returns a member without copies. */
     public static Member of(byte[] order, @Nullable Object[] row) {
         return new Member(concat(order, StoredRows.toBytes(row)), order.length);
+    }
+
+    /** Returns a member that is in no bag, and can't be added to one. */
+    public static Member detached(@Nullable Object[] row, long copies) {
+        var member = new Member(Bytes.EMPTY, 0);
+        member.row = row;
+        member.copies = copies;
+        return member;
     }
 
     static Member read(byte[] id, BinaryInput in) {

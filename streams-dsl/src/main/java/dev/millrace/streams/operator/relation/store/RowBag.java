@@ -55,18 +55,6 @@ public final class RowBag extends StoreEntry {
         }
     }
 
-    /** Returns a bag of one row or none, which is not part of the store and must not be changed. */
-    public static RowBag detached(RowStore store, @Nullable Object @Nullable [] row) {
-        var bag = new RowBag(store, null);
-        if (row != null) {
-            Member member = Member.of(Bytes.EMPTY, row);
-            member.copies = 1;
-            bag.inline = new Member[] {member};
-            bag.size = 1;
-        }
-        return bag;
-    }
-
     /** Returns the copies of all rows. */
     public long size() {
         return size;
@@ -162,22 +150,22 @@ public final class RowBag extends StoreEntry {
                 : store.entry(rowKey, any -> inline.length == 0 ? row.toBytes() : null, reader);
     }
 
-    /** Passes the rows to a visitor, in their order, until it returns false. */
-    public void scan(Predicate<Member> visitor) {
-        scan(Bytes.EMPTY, true, visitor);
+    /** Passes the rows to a visitor, in their order, until it returns false. Returns whether it has seen all. */
+    public boolean scan(Predicate<Member> visitor) {
+        return scan(Bytes.EMPTY, true, visitor);
     }
 
     /** Passes the rows from a sort key on, or backwards those before it. */
-    public void scan(byte[] order, boolean forward, Predicate<Member> visitor) {
+    public boolean scan(byte[] order, boolean forward, Predicate<Member> visitor) {
         if (isInline()) {
             Member[] members = inline;
             for (int step = 0; step < members.length; step++) {
                 Member member = members[forward ? step : members.length - 1 - step];
                 if ((Arrays.compareUnsigned(member.id, order) >= 0) == forward && !visitor.test(member)) {
-                    return;
+                    return false;
                 }
             }
-            return;
+            return true;
         }
         byte[] first = Arrays.copyOf(key, key.length + 1);
         byte[] bound = order.length == 0 ? first : Member.concat(key, order);
@@ -186,10 +174,11 @@ public final class RowBag extends StoreEntry {
             for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 byte[] id = Arrays.copyOfRange(row.key(), key.length, row.key().length);
                 if (!visitor.test(Member.read(id, new BinaryInput(requireNonNull(row.value()), 0)))) {
-                    return;
+                    return false;
                 }
             }
         }
+        return true;
     }
 
     /** Returns the first row from a sort key on, or null. */

@@ -45,6 +45,18 @@ public final class RowStore implements RestorableStore, TableOwner {
     /** So few entries rarely outlive a collection of the young generation. */
     private static final int NEW_ENTRIES_MAX = 1024;
 
+    /** The data that operators downstream keep in a store. */
+    public enum Guest {
+        RESULT_CHANGES(0),
+        FAILING_ROWS(1);
+
+        private final int part;
+
+        Guest(int part) {
+            this.part = part;
+        }
+    }
+
     public record Due(long deadlineMs, long part, byte[] key, byte[] value) {}
 
     private final StoreSetup setup;
@@ -89,6 +101,11 @@ public final class RowStore implements RestorableStore, TableOwner {
     /** Returns the key of a part that has only one. */
     public byte[] key(int part) {
         return key(NO_DEADLINE, part, new Object[0], new int[0]);
+    }
+
+    /** Returns the beginning of the keys of an operator downstream. Their deadline never comes, and they never have entries. */
+    public byte[] guestKey(Guest kind, String name) {
+        return key(Long.MAX_VALUE, kind.part, new Object[] {name}, new int[] {0});
     }
 
     /** Returns the entry of a key, also if it has no value. */

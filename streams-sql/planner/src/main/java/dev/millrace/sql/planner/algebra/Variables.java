@@ -1,5 +1,7 @@
 package dev.millrace.sql.planner.algebra;
 
+import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Join;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
 
@@ -27,13 +29,20 @@ public final class Variables {
     private final List<String> names = new ArrayList<>();
     private final Set<Reference> sharedRankings = new HashSet<>();
     private int operators;
+    private int earlierVariables;
 
     public static SqlException tooLarge() {
         return new SqlException("the query is too large or too deeply nested: split it into several jobs");
     }
 
+    /** Begins a statement. The limits are for each one. */
+    public void onStatement() {
+        operators = 0;
+        earlierVariables = names.size();
+    }
+
     public Reference create(String name, SqlType type) {
-        if (names.size() == VARIABLES_MAX) {
+        if (names.size() - earlierVariables == VARIABLES_MAX) {
             throw tooLarge();
         }
         names.add(name);
@@ -87,8 +96,12 @@ public final class Variables {
         }
     }
 
+
+    /** Counts each way through the unions of a view, since they repeat its rows. Its joins and aggregates are computed once for all readers. */
     private void count(Node node) {
         countOperator();
-        node.inputs().forEach(this::count);
+        if (!(node instanceof Join || node instanceof Aggregate)) {
+            node.inputs().forEach(this::count);
+        }
     }
 }

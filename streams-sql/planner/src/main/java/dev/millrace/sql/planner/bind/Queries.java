@@ -105,6 +105,7 @@ public final class Queries {
 
     /** Marks hinder the optimizer, so only a statement that needs them gets them. */
     private Rows bind(Statement statement, String name) {
+        variables.onStatement();
         String reader = statementName;
         statementName = name;
         boolean ofReader = marksRows;

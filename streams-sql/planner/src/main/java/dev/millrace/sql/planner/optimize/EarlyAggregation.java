@@ -123,13 +123,12 @@ record EarlyAggregation(Variables variables) {
                                     join.right().outputs())
                             != null;
         }
-        return relation instanceof Windowed || (relation instanceof Source source && isTimed(source.node()));
+        return relation instanceof Windowed || (relation instanceof Source source && source.node().contains(EarlyAggregation::isTimed));
     }
 
     private static boolean isTimed(Node node) {
         return node instanceof Window
                 || node instanceof Session
-                || (node instanceof Join join && (join.lookup() || join.interval() != null))
-                || node.inputs().stream().anyMatch(EarlyAggregation::isTimed);
+                || (node instanceof Join join && (join.lookup() || join.interval() != null));
     }
 }

@@ -1,0 +1,34 @@
+package dev.millrace.streams.operator.relation;
+
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.plan.RelationStep;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** An operator whose store has its results by a key. Joins look rows up there through an {@link IndexReader}, and store no copy of them. */
+abstract class IndexedOperator extends StatefulOperator {
+
+    private long version;
+
+    IndexedOperator(OperatorSetup setup, RelationStep.Stateful step) {
+        super(setup, step);
+    }
+
+    /**
+     * Passes the rows of a key to a visitor, until it returns false. While the operator sends a change, these are the rows before that change.
+     *
+     * @param columns the places of the key's values in the given row
+     * @return false if the visitor has ended the scan
+     */
+    abstract boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor);
+
+    /** Returns a number that rises whenever the operator has sent a change, and {@link #scan} begins to include it. */
+    final long version() {
+        return version;
+    }
+
+    final void onChangeSent() {
+        version++;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.millrace.sql.optimize;
+
+import dev.millrace.sql.plan.Node;
+import java.util.List;
+
+/** Applies this package's rewrites in their order. */
+public final class JobOptimizer {
+
+    private JobOptimizer() {}
+
+    /**
+     * Returns roots with the same rows and columns.
+     *
+     * @param expires whether the job has a grace period. Its joins then store their own rows, since each drops them at its own time
+     */
+    public static List<Node> apply(List<Node> roots, boolean expires, int partitions) {
+        List<Node> merged = SharedJoins.merge(roots);
+        return UnusedColumns.drop(expires ? merged : SharedIndexes.add(merged, partitions == 1));
+    }
+}

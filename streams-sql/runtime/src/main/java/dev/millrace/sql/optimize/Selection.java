@@ -1,0 +1,55 @@
+package dev.millrace.sql.optimize;
+
+import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Node;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The replacement of a node: another node, and the place of each former column in it.
+ *
+ * @param places {@link #DROPPED} for a column that is left out
+ */
+record Selection(Node node, List<Integer> places) {
+
+    static final int DROPPED = -1;
+
+    /** Returns all columns of a node in their order. */
+    static Selection of(Node node) {
+        return new Selection(node, upTo(node.columns().size()));
+    }
+
+    /** Returns the replacement of a node by one that has only some of its columns. */
+    static Selection keeping(List<Integer> kept, Node former, Node node) {
+        return new Selection(node, upTo(former.columns().size()).stream().map(kept::indexOf).toList());
+    }
+
+    static List<Integer> upTo(int end) {
+        return IntStream.range(0, end).boxed().toList();
+    }
+
+    /** Returns the replacement of the former node, given that of this one. */
+    Selection then(Selection next) {
+        return new Selection(next.node, places.stream().map(place -> place == DROPPED ? DROPPED : next.places.get(place)).toList());
+    }
+
+    /** Returns a replacement with exactly some columns of the former node, in the given order. */
+    Selection only(List<Integer> kept, Node former) {
+        List<Integer> read = kept.stream().map(places::get).toList();
+        List<Column> columns = node.columns();
+        List<Column> formerColumns = former.columns();
+        Node exact = read.equals(upTo(columns.size()))
+                ? node
+                : new Node.Project(
+                        node,
+                        read.stream().<Expression>map(at -> new Expression.Reference(at, columns.get(at).type())).toList(),
+                        kept.stream().map(at -> formerColumns.get(at).name()).toList());
+        return keeping(kept, former, exact);
+    }
+
+    /** Returns a replacement with exactly the columns of the former node. */
+    Selection whole(Node former) {
+        return only(upTo(places.size()), former);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.millrace.sql.optimize;
+
+import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Index;
+import dev.millrace.sql.plan.Join;
+import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.Over;
+import dev.millrace.sql.plan.Rank;
+import dev.millrace.sql.plan.Recursion;
+import dev.millrace.sql.plan.Session;
+import dev.millrace.sql.plan.Timed;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
+
+/**
+ * Leaves out the columns that no root needs. A node computes those that any of its readers needs, and a reader that stores rows gets only its own.
+ * As in PostgreSQL, a value that is left out can't fail.
+ */
+public final class UnusedColumns {
+
+    /** The columns of each node that its readers need. */
+    private final Map<Node, BitSet> needed = new HashMap<>();
+
+    /** Each node without the work for its other columns, still on its former inputs. */
+    private final Map<Node, Selection> trimmed = new HashMap<>();
+
+    private UnusedColumns() {}
+
+    /** Returns roots with the same rows and columns. */
+    public static List<Node> drop(List<Node> roots) {
+        var pass = new UnusedColumns();
+        roots.forEach(root -> pass.neededOf(root).set(0, root.columns().size()));
+        Node.inOrder(roots).reversed().forEach(pass::passNeedsDown);
+        return Rewrite.of(roots, pass::replace);
+    }
+
+    private BitSet neededOf(Node node) {
+        return needed.computeIfAbsent(node, _ -> new BitSet());
+    }
+
+    private void passNeedsDown(Node node) {
+        if (node instanceof Recursion || node instanceof Recursion.Levels) {
+            neededOf(node).set(0, node.columns().size());
+        }
+        trimmed.put(node, trim(node, neededOf(node).stream().boxed().toList()));
+        for (int input = 0; input < node.inputs().size(); input++) {
+            needsOfInput(node, input).forEach(neededOf(node.inputs().get(input))::set);
+        }
+    }
+
+    private static Selection trim(Node node, List<Integer> wanted) {
+        int passed = Rewiring.passedColumns(node);
+        List<Integer> own = wanted.stream().filter(column -> column >= passed).toList();
+        return switch (node) {
+            case Node.Scan(var table) -> Selection.keeping(own, node, new Node.Scan(table.withColumns(pick(table.columns(), own, 0))));
+            case Node.Project(var input, var values, var names) ->
+                Selection.keeping(own, node, new Node.Project(input, pick(values, own, 0), pick(names, own, 0)));
+            case Aggregate(var input, var groups, var calls) ->
+                keepingFirst(groups.size(), own, node, new Aggregate(input, groups, pick(calls, own, groups.size())));
+            case Over _, Timed _ when own.isEmpty() -> Selection.keeping(wanted, node, projection(node.inputs().getFirst(), wanted));
+            case Over(var input, var groups, var order, var calls) ->
+                keepingFirst(passed, own, node, new Over(input, groups, order, pick(calls, own, passed)));
+            case Rank(var input, var groups, var order, var kind, int first, int last, _) when own.isEmpty() ->
+                keepingFirst(passed, own, node, new Rank(input, groups, order, kind, first, last, null));
+            default -> Selection.of(node);
+        };
+    }
+
+    /** Returns the items for some columns. The first item is for the given column. */
+    private static <T> List<T> pick(List<T> items, List<Integer> columns, int firstColumn) {
+        return columns.stream().filter(column -> column >= firstColumn).map(column -> items.get(column - firstColumn)).toList();
+    }
+
+    private static Selection keepingFirst(int count, List<Integer> further, Node former, Node node) {
+        return Selection.keeping(Stream.concat(Selection.upTo(count).stream(), further.stream()).distinct().toList(), former, node);
+    }
+
+    private static Node projection(Node input, List<Integer> kept) {
+        List<Column> columns = input.columns();
+        return new Node.Project(
+                input,
+                kept.stream().<Expression>map(at -> new Expression.Reference(at, columns.get(at).type())).toList(),
+                kept.stream().map(at -> columns.get(at).name()).toList());
+    }
+
+    private List<Integer> needsOfInput(Node node, int input) {
+        if (node instanceof Node.Union || node instanceof Recursion) {
+            return neededOf(node).stream().boxed().toList();
+        }
+        BitSet below = Rewiring.columnsReadBy(requireNonNull(trimmed.get(node)).node());
+        below.or(neededOf(node).get(0, Rewiring.passedColumns(node)));
+        int first = input == 0 ? 0 : node.inputs().getFirst().columns().size();
+        return below.get(first, first + node.inputs().get(input).columns().size()).stream().boxed().toList();
+    }
+
+    private Selection replace(Node node, List<Selection> inputs) {
+        Selection own = requireNonNull(trimmed.get(node));
+        List<Selection> narrowed = IntStream.range(0, inputs.size())
+                .mapToObj(at -> needsExactInput(own.node(), at) ? inputs.get(at).only(needsOfInput(node, at), node.inputs().get(at)) : inputs.get(at))
+                .toList();
+        Selection replacement = Rewiring.onReplacements(own.node(), narrowed);
+        if (node instanceof Node.Union) {
+            return Selection.keeping(needsOfInput(node, 0), node, replacement.node());
+        }
+        Node copy = replacement.node();
+        boolean changesNothing = copy instanceof Node.Project project
+                && project.equals(projection(project.input(), Selection.upTo(project.input().columns().size())));
+        return own.then(changesNothing ? Selection.of(copy.inputs().getFirst()) : replacement);
+    }
+
+    /** Returns whether a node stores the rows of an input, or needs the same columns from all inputs. */
+    private static boolean needsExactInput(Node node, int input) {
+        return switch (node) {
+            case Index index -> index.stored();
+            case Join join -> Index.below(join.inputs().get(input)) == null;
+            case Rank _, Over _, Session _, Timed _, Node.Union _ -> true;
+            default -> false;
+        };
+    }
+}
