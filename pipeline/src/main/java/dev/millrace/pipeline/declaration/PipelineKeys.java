@@ -19,7 +19,9 @@ enum PipelineKeys {
     SINK(
             "{url: \"jdbc:sqlite:report.db\"}",
             "path url type from table history events where select config run.if run.unless"),
-    JOB("{source: Sales.java}", "sql grace idle functions source class instances standbys config settings"),
+    JOB(
+            "{source: Sales.java}",
+            "sql outputs tick grace idle functions source class instances standbys config settings"),
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),
     NOTIFY("{url: \"${env:ALERTS}\"}", "url"),
     VIEW(

@@ -85,8 +85,11 @@ public final class PipelineText {
         Map<String, Object> keys = new LinkedHashMap<>();
         if (job.sql() != null) {
             put(keys, "sql", job.sql().text());
-            put(keys, "grace", job.sql().grace());
-            put(keys, "idle", job.sql().idle());
+            Sql.Options options = job.sql().options();
+            put(keys, "outputs", options.outputs());
+            put(keys, "tick", options.tick());
+            put(keys, "grace", options.grace());
+            put(keys, "idle", options.idle());
         }
         put(keys, job.sql() == null ? "source" : "functions", job.source());
         put(keys, "class", job.className());

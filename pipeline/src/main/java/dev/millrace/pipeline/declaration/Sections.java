@@ -172,8 +172,10 @@ final class Sections {
             Sql sql = job.get("sql").place().exists()
                     ? Sql.of(job, path -> resolve(job.get("sql"), path), variables, parallelism)
                     : null;
-            if (sql == null && !job.get("functions").isAbsent()) {
-                throw job.get("functions").place().error("is for a job with sql: write its query, or remove it");
+            for (String key : List.of("functions", "outputs", "tick")) {
+                if (sql == null && !job.get(key).isAbsent()) {
+                    throw job.get(key).place().error("is for a job with sql: write its query, or remove it");
+                }
             }
             Entry code = job.get(sql == null ? "source" : "functions");
             String source = code.word();
@@ -201,8 +203,9 @@ final class Sections {
                 config.putIfAbsent(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
             }
             Map<String, String> settings = job.get("settings").settings();
-            if (sql != null && sql.partitions() > 1) {
-                settings.putIfAbsent(Sql.PARTITIONS, Integer.toString(sql.partitions()));
+            if (sql != null && sql.options().partitions() > 1) {
+                settings.putIfAbsent(
+                        Sql.PARTITIONS, Integer.toString(sql.options().partitions()));
             }
             int instances = instances(job, parallelism, standbys(job.get("standbys"), config));
             jobs.put(

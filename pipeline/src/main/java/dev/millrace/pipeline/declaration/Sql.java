@@ -26,20 +26,34 @@ import org.jspecify.annotations.Nullable;
  * @param file has the text; or the folder with its files
  * @param firstLine of the text in that file
  * @param keepsLines false if YAML has folded the lines of the text
- * @param grace as the user typed it; null without one
- * @param idle as the user typed it; null without one
- * @param partitions of the state
  * @param checks empty except in the job of the pipeline's checks, whose own text is only for people
  */
-public record Sql(
-        String text,
-        Path file,
-        int firstLine,
-        boolean keepsLines,
-        @Nullable String grace,
-        @Nullable String idle,
-        int partitions,
-        Map<String, Sql> checks) {
+public record Sql(String text, Path file, int firstLine, boolean keepsLines, Options options, Map<String, Sql> checks) {
+
+    /**
+     * The other keys of the job. Lengths of time are as the user typed them, and null if they are absent.
+     *
+     * @param outputs names or patterns of the views that get a topic; empty without that key
+     * @param partitions of the state
+     */
+    public record Options(
+            @Nullable String grace,
+            @Nullable String idle,
+            @Nullable String tick,
+            List<String> outputs,
+            int partitions) {
+
+        static final Options NONE = new Options(null, null, null, List.of(), 1);
+
+        static Options of(Entry job, int parallelism) {
+            return new Options(
+                    job.get("grace").word(),
+                    job.get("idle").word(),
+                    job.get("tick").word(),
+                    job.get("outputs").names(),
+                    partitionsIn(job.get("settings"), parallelism));
+        }
+    }
 
     static final String PARTITIONS = "partitions";
     private static final int PARTITIONS_MAX = 1_000;
@@ -55,13 +69,7 @@ public record Sql(
                 throw job.get(key).place().error("sql is set too: remove one of them");
             }
         }
-        return of(
-                job.get("sql"),
-                files,
-                variables,
-                job.get("grace").word(),
-                job.get("idle").word(),
-                partitions(job.get("settings"), parallelism));
+        return of(job.get("sql"), files, variables, Options.of(job, parallelism));
     }
 
     /** Reads the section {@code checks}. */
@@ -69,23 +77,17 @@ public record Sql(
         Map<String, Sql> checks = new TreeMap<>();
         for (Entry check : section.entries("{negative_stock: SELECT * FROM stock WHERE count < 0}")) {
             TopicNames.requirePart(check.name(), Text.of(check.place().at(), ": checks: '" + check.name() + "'"));
-            checks.put(check.name(), of(check, files, variables, null, null, 1));
+            checks.put(check.name(), of(check, files, variables, Options.NONE));
         }
         String text = checks.entrySet().stream()
                 .map(check ->
                         "-- " + check.getKey() + "\n" + check.getValue().text().strip())
                 .collect(Collectors.joining("\n"));
         Places places = section.place().places();
-        return new Sql(text, places.file(), places.line(section.place().path()), false, null, null, 1, checks);
+        return new Sql(text, places.file(), places.line(section.place().path()), false, Options.NONE, checks);
     }
 
-    private static Sql of(
-            Entry sql,
-            Function<String, Path> files,
-            Map<String, String> variables,
-            @Nullable String grace,
-            @Nullable String idle,
-            int partitions) {
+    private static Sql of(Entry sql, Function<String, Path> files, Map<String, String> variables, Options options) {
         String text = sql.requiredText("write a query, or name a .sql file");
         boolean isFile = FILE_NAME.matcher(text.strip()).matches();
         if (isFile || FOLDER_NAME.matcher(text.strip()).matches()) {
@@ -99,15 +101,12 @@ public record Sql(
                     shown,
                     1,
                     true,
-                    grace,
-                    idle,
-                    partitions,
+                    options,
                     Map.of());
         }
         Place block = sql.place().child(YamlFile.LITERAL_TEXT);
         Places places = block.places();
-        return new Sql(
-                text, places.file(), places.line(block.path()), block.exists(), grace, idle, partitions, Map.of());
+        return new Sql(text, places.file(), places.line(block.path()), block.exists(), options, Map.of());
     }
 
     /** Joins the .sql files of a folder and of those below it. They are sorted by name, so that moving one keeps the plan. */
@@ -129,7 +128,7 @@ public record Sql(
         }
     }
 
-    private static int partitions(Entry settings, int parallelism) {
+    private static int partitionsIn(Entry settings, int parallelism) {
         for (String name : settings.settings().keySet()) {
             if (!name.equals(PARTITIONS)) {
                 throw settings.get(name)

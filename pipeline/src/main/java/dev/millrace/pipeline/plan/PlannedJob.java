@@ -34,6 +34,8 @@ import java.util.TreeMap;
 /** A job as workers run it. */
 public record PlannedJob(JobConfig config, JobCode code, JobInspection inspection) {
 
+    private static final long TICK_MS_MIN = 1_000;
+
     /**
      * Builds the job's topology.
      *
@@ -54,10 +56,18 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
             settings.put(SqlJob.WHOLE_TOPICS, String.join(",", wholeTopics));
         }
         Sql sql = requireNonNull(requireNonNull(pipeline.jobs().get(name)).sql());
-        if (sql.idle() != null) {
-            Place place = pipeline.places().place("jobs", name).child("idle");
-            long idleMs = Durations.parseMs(sql.idle(), "length of time", place);
+        Place place = pipeline.places().place("jobs", name);
+        Sql.Options options = sql.options();
+        if (options.idle() != null) {
+            long idleMs = Durations.parseMs(options.idle(), "length of time", place.child("idle"));
             settings.put(SqlJob.IDLE_MS, Long.toString(Math.max(1, idleMs)));
+        }
+        if (options.tick() != null) {
+            long tickMs = Durations.parseMs(options.tick(), "length of time", place.child("tick"));
+            if (tickMs < TICK_MS_MIN) {
+                throw place.child("tick").error("a job reads the clock only once a second: choose 1s or more");
+            }
+            settings.put(SqlJob.TICK_MS, Long.toString(tickMs));
         }
         if (!sql.checks().isEmpty()) {
             settings.put(ChecksQuery.NAMES, String.join(",", sql.checks().keySet()));

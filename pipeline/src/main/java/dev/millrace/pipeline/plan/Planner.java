@@ -68,7 +68,10 @@ public final class Planner {
         if (names.size() == inJava.size()) {
             return inJava;
         }
-        var queries = new SqlPlans(pipeline, new InputTables(pipeline, ends, inJava.values(), descriptions));
+        var queries = new SqlPlans(
+                pipeline,
+                new InputTables(pipeline, ends, inJava.values(), descriptions),
+                new Outputs(pipeline, inJava.values()));
         Map<String, PlannedJob> jobs = new LinkedHashMap<>();
         for (String name : names) {
             PlannedJob job = inJava.get(name);
@@ -83,6 +86,7 @@ public final class Planner {
                                     queries.wholeTopics(name),
                                     queries.code(name).code()));
         }
+        queries.requireTopicsOfReaders();
         return jobs;
     }
 

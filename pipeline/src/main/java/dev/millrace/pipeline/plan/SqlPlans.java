@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlPlans {
     private final Pipeline pipeline;
     private final InputTables inputs;
+    private final Outputs outputs;
     private final Map<String, String> plans = new LinkedHashMap<>();
     private final Map<String, QueryCode> codes = new HashMap<>();
     private final Map<String, List<String>> wholeTopics = new HashMap<>();
@@ -49,7 +50,8 @@ final class SqlPlans {
     /** The jobs whose planning waits for that of another. */
     private final Set<String> open = new HashSet<>();
 
-    SqlPlans(Pipeline pipeline, InputTables inputs) {
+    SqlPlans(Pipeline pipeline, InputTables inputs, Outputs outputs) {
+        this.outputs = outputs;
         this.pipeline = pipeline;
         this.inputs = inputs;
     }
@@ -71,6 +73,15 @@ final class SqlPlans {
         return json;
     }
 
+    /** Refuses a sink or a job in Java that reads a view without a topic. Call it after all jobs are planned. */
+    void requireTopicsOfReaders() {
+        Set<String> known = new HashSet<>(inputs.topicsByName().keySet());
+        known.addAll(pipeline.jobs().keySet());
+        pipeline.shortForm().sources().forEach(source -> known.add(source.name()));
+        results.forEach(result -> known.add(result.topic()));
+        outputs.requireTopicsOfReaders(known);
+    }
+
     /** See {@link SqlJob#wholeTopics}. Call it after {@link #plan(String)}. */
     List<String> wholeTopics(String job) {
         return wholeTopics.getOrDefault(job, List.of());
@@ -85,8 +96,10 @@ final class SqlPlans {
         boolean isOfChecks = !sql.checks().isEmpty();
         Place place =
                 isOfChecks ? pipeline.places().place(name) : pipeline.places().place("jobs", name);
-        Long graceMs =
-                sql.grace() == null ? null : Durations.parseMs(sql.grace(), "length of time", place.child("grace"));
+        Sql.Options options = sql.options();
+        Long graceMs = options.grace() == null
+                ? null
+                : Durations.parseMs(options.grace(), "length of time", place.child("grace"));
         if (ConnectorCheck.hasReference(sql.text())) {
             throw place.child("sql")
                     .error(
@@ -96,9 +109,11 @@ final class SqlPlans {
         QueryPlan former = stored == null ? null : PlanJson.read(stored.json());
         var catalog = new JobCatalog(code(name), job.config(), former == null ? List.of() : former.tables());
         try {
-            List<Query> queries = isOfChecks ? List.of(checks(sql, catalog)) : queries(name, sql.text(), catalog);
+            List<Query> queries = isOfChecks
+                    ? List.of(checks(sql, catalog))
+                    : outputs.select(name, options.outputs(), queries(name, sql.text(), catalog));
             queries.forEach(this::requireOwnTopic);
-            QueryPlan plan = QueryPlans.of(queries, topic -> topic, graceMs, sql.partitions());
+            QueryPlan plan = QueryPlans.of(queries, topic -> topic, graceMs, options.partitions());
             String json = SqlJob.json(plan);
             if (!sql.hasPrivateResults()) {
                 wholeTopics.put(name, SqlJob.wholeTopics(sql.text(), plan, catalog.described.values()));
@@ -166,7 +181,7 @@ final class SqlPlans {
             return text.equals(sql.text().strip());
         }
         try {
-            List<Query> queries = QueryPlanners.get().plan(text, job, catalog);
+            List<Query> queries = QueryPlanners.get().plan(text, job, catalog, StoredQuery.outputsOf(former)::contains);
             return SqlJob.json(QueryPlans.of(queries, topic -> topic, former.graceMs(), former.partitions()))
                     .equals(SqlJob.json(plan));
         } catch (SqlException ofOtherQuery) {
@@ -210,7 +225,11 @@ final class SqlPlans {
 
         @Override
         public List<String> names() {
-            return Stream.of(topics.keySet().stream(), results.stream().map(Table::name), laterJobs())
+            return Stream.of(
+                            topics.keySet().stream(),
+                            results.stream().map(Table::name),
+                            laterJobs(),
+                            outputs.hidden().stream())
                     .flatMap(names -> names)
                     .distinct()
                     .toList();
@@ -262,7 +281,9 @@ final class SqlPlans {
             }
             return result(name).orElseGet(() -> {
                 String topic = topics.get(name);
-                if (topic == null) {
+                if (topic == null && outputs.hidden().contains(name)) {
+                    throw new SqlException(outputs.refusal(name));
+                } else if (topic == null) {
                     throw new SqlException(
                             "job " + name + " has no view of that name: read one of its views, in a job below it");
                 }

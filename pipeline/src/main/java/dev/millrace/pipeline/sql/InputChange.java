@@ -82,6 +82,7 @@ public record InputChange(List<String> columns, boolean widens) {
         return List.of(
                 Optional.ofNullable(plan.graceMs()),
                 plan.partitions(),
+                StoredQuery.outputsOf(plan),
                 Set.copyOf(plan.tables().stream()
                         .map(table -> derived.contains(table.topic()) ? table.topic() : table.withColumns(List.of()))
                         .toList()));

@@ -1,7 +1,10 @@
 package dev.millrace.pipeline.sql;
 
+import dev.millrace.sql.plan.QueryPlan;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The query of a deployed job.
@@ -17,6 +20,11 @@ public record StoredQuery(String text, String json) {
         return text == null || json == null || SqlJob.tablesIn(json).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StoredQuery(text, json));
+    }
+
+    /** Returns the names of the views that have a topic. The text may have further views. */
+    public static Set<String> outputsOf(QueryPlan plan) {
+        return plan.views().stream().map(view -> view.result().name()).collect(Collectors.toSet());
     }
 
     /** Returns whether only the workers read a connector's results, as with checks. No target has them, so they may be computed again unasked. */

@@ -146,6 +146,93 @@ class SqlPlansTest {
     }
 
     @Nested
+    class WithOutputs {
+        private static final String JOB = """
+                jobs:
+                  q:
+                    sql: |
+                      CREATE VIEW large AS SELECT * FROM orders WHERE amount > 9;
+                      CREATE VIEW mart_sum AS SELECT sum(amount) FROM large;
+                      CREATE VIEW mart_count AS SELECT count(*) FROM large;
+                      CREATE VIEW places AS SELECT country FROM customers;
+                    outputs: %s
+                """;
+
+        @Test
+        void only_those_views_get_a_topic() throws IOException {
+            assertThat(plan(JOB.formatted("['mart_*']"))
+                            .jobs()
+                            .get("q")
+                            .inspection()
+                            .topics()
+                            .outputs())
+                    .containsOnly("mart_sum", "mart_count");
+        }
+
+        @Test
+        void a_name_without_a_view_gets_the_nearest_one() {
+            assertThatThrownBy(() -> plan(JOB.formatted("[places, mart_summ]")))
+                    .hasMessageContaining("jobs.q.outputs: no view matches 'mart_summ' (did you mean 'mart_sum'?)");
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+                'sinks: {s: {path: out, from: [large]}}' | sinks.s.from
+                'sinks: {s: {path: out, from: [lar*]}}'  | sinks.s.from
+                '  r: {sql: TABLE large}'                | jobs.r
+                'checks: {none: TABLE large}'            | checks.none
+                """)
+        void a_reader_of_another_view_learns_the_remedy(String reader, String place) {
+            assertThatThrownBy(() -> plan(JOB.formatted("mart_sum") + reader, SqlPlansTest.this::describe))
+                    .hasMessageEndingWith(place + ": the view large has no topic: add it to outputs of job q");
+        }
+
+        @Test
+        void a_deployed_job_keeps_its_plan_until_they_change() throws IOException {
+            Map<String, String> deployed =
+                    new HashMap<>(plan(JOB.formatted("mart_sum")).configs().get("shop-q"));
+            deployed.merge(SqlJob.PLAN_SETTING, " ", String::concat);
+
+            Map<String, String> more = configAfter(deployed, "mart_*");
+
+            assertThat(configAfter(deployed, "mart_s*").get(SqlJob.PLAN_SETTING))
+                    .isEqualTo(deployed.get(SqlJob.PLAN_SETTING));
+            assertThat(more.get(SqlJob.PLAN_SETTING))
+                    .isEqualTo(plan(JOB.formatted("mart_*"))
+                            .configs()
+                            .get("shop-q")
+                            .get(SqlJob.PLAN_SETTING));
+            assertThat(InputChange.of(deployed, more, Set.of())).isEmpty();
+        }
+
+        private Map<String, String> configAfter(Map<String, String> deployed, String outputs) throws IOException {
+            var descriptions = new Descriptions() {
+                @Override
+                public List<DescribedTopic> of(Request request) {
+                    return describe(request);
+                }
+
+                @Override
+                public Optional<StoredQuery> storedQuery(String connector) {
+                    return StoredQuery.in(deployed);
+                }
+            };
+            return plan(JOB.formatted(outputs) + "sinks: {all: {path: out, from: [orders, db]}}", descriptions)
+                    .configs()
+                    .get("shop-q");
+        }
+    }
+
+    @Test
+    void a_tick_is_a_setting_beside_the_plan() throws IOException {
+        Map<String, String> config = new HashMap<>(
+                plan("jobs: {q: {sql: TABLE orders, tick: 10m}}").configs().get("shop-q"));
+
+        assertThat(config.remove("job.settings." + SqlJob.TICK_MS)).isEqualTo("600000");
+        assertThat(config).isEqualTo(config("TABLE orders"));
+    }
+
+    @Nested
     class Folder {
         private static final String JOB = "jobs: {q: {sql: models}}";
 
@@ -558,6 +645,9 @@ class SqlPlansTest {
             {sql: TABLE orders, source: A.java}                    | jobs.q.source: sql is set too
             {class: A, grace: 1m}                                  | jobs.q.grace: is for a job with sql
             {sql: TABLE orders, grace: soon}                       | jobs.q.grace: is no length of time
+            {sql: TABLE orders, tick: hourly}                      | jobs.q.tick: is no length of time
+            {sql: TABLE orders, tick: 0s}                          | choose 1s or more
+            {class: A, outputs: a}                                 | jobs.q.outputs: is for a job with sql
             {sql: TABLE orders, idle: 1m}                          | jobs.q.idle: closes the windows of a job with sql and grace
             {sql: TABLE orders, settings: {plan: x}}               | jobs.q.settings.plan: a query takes only
             {sql: "SELECT '${env:HOME}' FROM orders"}              | takes no reference

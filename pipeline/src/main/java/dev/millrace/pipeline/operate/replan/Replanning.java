@@ -12,6 +12,7 @@ import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.JavaFunctions;
 import dev.millrace.pipeline.sql.QueryPlanners;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlan;
@@ -111,7 +112,11 @@ public final class Replanning {
         List<String> checks = ChecksQuery.namesIn(config);
         List<Query> queries = checks.isEmpty()
                 ? QueryPlanners.get()
-                        .plan(fit.query().text(), JobConfig.of(config).name(), catalog)
+                        .plan(
+                                fit.query().text(),
+                                JobConfig.of(config).name(),
+                                catalog,
+                                StoredQuery.outputsOf(fit.plan())::contains)
                 : List.of(ChecksQuery.plan(
                         fit.plan().views().get(0).result().topic(), fit.query().text(), checks, catalog));
         return QueryPlans.of(

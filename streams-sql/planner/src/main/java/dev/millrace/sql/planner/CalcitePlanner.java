@@ -20,30 +20,37 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Plans SQL that Apache Calcite has parsed. It has no state. Any thread. */
 public final class CalcitePlanner implements QueryPlanner {
 
     @Override
-    public List<Query> plan(String sql, String name, Catalog catalog) {
+    public List<Query> plan(String sql, String name, Catalog catalog, Predicate<String> wanted) {
         Queries queries = new Queries(catalog);
-        return each(
-                sql, queries, statement -> queries.plan(statement, Objects.requireNonNullElse(statement.view(), name)));
+        Function<Statement, Query> planning =
+                statement -> queries.plan(statement, Objects.requireNonNullElse(statement.view(), name));
+        return each(sql, queries, wanted, planning).stream()
+                .filter(query -> wanted.test(query.name()))
+                .toList();
     }
 
     @Override
     public OrderedQuery planOrdered(String sql, Catalog catalog) {
         Queries queries = new Queries(catalog);
-        List<OrderedQuery> planned = each(sql, queries, queries::planOrdered);
+        List<OrderedQuery> planned = each(sql, queries, view -> true, queries::planOrdered);
         return planned.get(planned.size() - 1);
     }
 
-    private static <T> List<T> each(String sql, Queries queries, Function<Statement, T> planning) {
+    private static <T> List<T> each(
+            String sql, Queries queries, Predicate<String> wanted, Function<Statement, T> planning) {
         List<T> planned = new ArrayList<>();
         Set<SqlException> mistakes = new LinkedHashSet<>();
         BiConsumer<String, SqlException> refused = (view, mistake) -> {
             queries.refuse(view, mistake);
-            mistakes.add(mistake);
+            if (view.isEmpty() || wanted.test(view)) {
+                mistakes.add(mistake);
+            }
         };
         Consumer<Statement> attempt = statement -> {
             String view = Objects.requireNonNullElse(statement.view(), "");

@@ -1,6 +1,7 @@
 package dev.millrace.sql.plan;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Parses, checks and plans SQL. Its implementation is a service with a class loader of its own, and no job needs it to run. */
 public interface QueryPlanner {
@@ -11,7 +12,12 @@ public interface QueryPlanner {
      * @param name for the result of a query that is no view
      * @throws SqlException with the line, and {@linkplain SqlException#all the first mistakes of later statements}
      */
-    List<Query> plan(String sql, String name, Catalog catalog);
+    default List<Query> plan(String sql, String name, Catalog catalog) {
+        return plan(sql, name, catalog, view -> true);
+    }
+
+    /** Plans only the wanted views. A mistake of another view counts only if one of them reads it, so the catalog may lack its tables. */
+    List<Query> plan(String sql, String name, Catalog catalog, Predicate<String> wanted);
 
     /** Plans the last statement for a reader that sorts its rows. A topic has no order, so {@link #plan} drops that. */
     OrderedQuery planOrdered(String sql, Catalog catalog);
