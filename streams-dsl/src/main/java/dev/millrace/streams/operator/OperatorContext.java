@@ -67,4 +67,6 @@ public interface OperatorContext {
 
     /** Returns the account of the task's thread. */
     MemoryAccount memory();
+
+    FirstLoad firstLoad();
 }

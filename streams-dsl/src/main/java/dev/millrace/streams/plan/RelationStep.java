@@ -53,15 +53,20 @@ public sealed interface RelationStep extends Step {
      * @param inLocalTime whether the times of its events have no zone
      * @param keeper null for a step with a store of its own. A step that keeps only failing rows may put them into the store of this node
      *     upstream, under the name of the store that it does not open
+     * @param holdsLoad whether an aggregate or an outer join sends its first results only when its task has read a first load
      */
-    record State(StoreSpec store, @Nullable Long graceMs, boolean inLocalTime, @Nullable PlanNode keeper) {
+    record State(StoreSpec store, @Nullable Long graceMs, boolean inLocalTime, @Nullable PlanNode keeper, boolean holdsLoad) {
 
         public State withLocalTime(boolean local) {
-            return new State(store, graceMs, local, keeper);
+            return new State(store, graceMs, local, keeper, holdsLoad);
         }
 
         public State keptBy(@Nullable PlanNode node) {
-            return new State(store, graceMs, inLocalTime, node);
+            return new State(store, graceMs, inLocalTime, node, holdsLoad);
+        }
+
+        public State holdingLoad(boolean holds) {
+            return new State(store, graceMs, inLocalTime, keeper, holds);
         }
 
         public static State named(String name, @Nullable Long graceMs) {
@@ -69,7 +74,7 @@ public sealed interface RelationStep extends Step {
                     StoreSpec.of(name, Materialized.with(Serdes.ByteArray(), Serdes.ByteArray()), null)
                             .withLayout("relation"),
                     graceMs,
-                    false, null);
+                    false, null, false);
         }
     }
 
@@ -224,6 +229,7 @@ public sealed interface RelationStep extends Step {
      * @param retracts whether the parent removes rows
      * @param merges whether the rows come from a {@link PartialAggregate}
      * @param takesBatches whether rows are only added, their order does not matter, and each call counts, or sums or compares exact numbers
+     * @param keepsAllScales whether a sum of decimals counts the scales of its values even while they are all equal
      */
     record Aggregate(
             State state,
@@ -231,7 +237,7 @@ public sealed interface RelationStep extends Step {
             List<AggregateCall> calls,
             boolean retracts,
             boolean merges,
-            boolean takesBatches,
+            boolean takesBatches, boolean keepsAllScales,
             @Nullable Deadline deadline)
             implements Stateful {
         @Override

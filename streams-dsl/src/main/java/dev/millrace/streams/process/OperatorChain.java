@@ -255,6 +255,7 @@ public final class OperatorChain implements TaskGraph {
         if (context.queryClock != null) {
             context.queryClock.beforeFlush(context.stepping, nowMs, lastRecordMs);
         }
+        context.firstLoad().beforeFlush();
         BooleanSupplier limit = releaseLimit(timeIsUp);
         for (Map.Entry<PlanNode, NodeSetup> node : nodes.entrySet()) {
             watermarks.advance(node.getKey(), nowMs, limit);
@@ -276,12 +277,18 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public void beforeCommit() {
+        context.firstLoad().beforeCommit();
         operators.values().forEach(Operator::beforeCommit);
     }
 
     @Override
     public void setStepping(Stepping stepping) {
         context.stepping = stepping;
+    }
+
+    @Override
+    public void onPositionRead() {
+        context.firstLoad().onInputRead();
     }
 
     @Override
@@ -300,7 +307,7 @@ public final class OperatorChain implements TaskGraph {
     public long changesAwaitingPosition() {
         return operators.values().stream()
                 .mapToLong(Operator::changesAwaitingPosition)
-                .sum();
+                .sum() + (context.firstLoad().hasResultsLeft() ? 1 : 0);
     }
 
     @Override
@@ -310,12 +317,12 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean hasDeferredWork() {
-        return isBackfilling() || numbers.hasPositive(CommittedLong.DEFERRED_TAG);
+        return isBackfilling() || context.firstLoad().hasResultsLeft() || numbers.hasPositive(CommittedLong.DEFERRED_TAG);
     }
 
     @Override
     public boolean commitRequested() {
-        return context.commitRequested || watermarks.isBehind() || isBackfilling();
+        return context.commitRequested || watermarks.isBehind() || isBackfilling() || context.firstLoad().hasResultsLeft();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.FirstLoad;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.EventClock;
@@ -31,6 +32,7 @@ final class TaskContext implements OperatorContext {
     final DropReport drops = new DropReport();
     final RecentDrops recentDrops;
     private final MemoryAccount memory;
+    private final FirstLoad firstLoad = new FirstLoad();
     private final FailurePolicy policy;
     private final FailedRecords failures;
     private final InstantSource wallClock;
@@ -142,6 +144,11 @@ final class TaskContext implements OperatorContext {
     @Override
     public MemoryAccount memory() {
         return memory;
+    }
+
+    @Override
+    public FirstLoad firstLoad() {
+        return firstLoad;
     }
 
     /** Returns the headers of the current record, or null. */

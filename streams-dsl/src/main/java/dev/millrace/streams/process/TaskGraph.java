@@ -129,6 +129,9 @@ public interface TaskGraph extends AutoCloseable {
 
     default void setStepping(Stepping stepping) {}
 
+    /** Called when the task has read its input up to a position, before the flush that follows. */
+    default void onPositionRead() {}
+
     /** Sets the time at which the present step began. */
     default void setStepTime(long timeMs) {}
 

@@ -249,6 +249,7 @@ final class StepDriver {
             if (!tasks.haveReached(requireNonNull(round).ends()) || (hasWorkLeft() && !session.hasUncommitted())) {
                 return false;
             }
+            tasks.runningTasks().forEach(task -> task.graph().onPositionRead());
             if (committer.flushEarly(timeMs) && !hasOpenInternalRecords(session) && !hasWorkLeft()) {
                 return true;
             }

@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
+import java.util.List;
+import java.util.BitSet;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.relation.store.HeapSizes;
@@ -36,6 +38,9 @@ final class Group extends StoreEntry {
 
     long timestampMs;
 
+    /** The sums whose values have had different scales; null for none. The count of such a call is stored as a list of one. */
+    private @Nullable BitSet mixed;
+
     Group(int calls) {
         counts = new long[calls];
         values = new Object[calls];
@@ -46,11 +51,25 @@ final class Group extends StoreEntry {
         var group = new Group(calls);
         group.rows = (Long) requireNonNull(row[0]);
         for (int call = 0; call < calls; call++) {
-            group.counts[call] = (Long) requireNonNull(row[1 + 2 * call]);
+            Object count = requireNonNull(row[1 + 2 * call]);
+            if (count instanceof List<?> marked) {
+                group.setMixed(call);
+                count = marked.getFirst();
+            }
+            group.counts[call] = (Long) count;
             group.values[call] = row[2 + 2 * call];
         }
         group.columns = Arrays.copyOfRange(row, 1 + 2 * calls, row.length);
         return group;
+    }
+
+    boolean isMixed(int call) {
+        return mixed != null && mixed.get(call);
+    }
+
+    void setMixed(int call) {
+        mixed = mixed == null ? new BitSet() : mixed;
+        mixed.set(call);
     }
 
     /** Adds copies of a value to a count, a sum or an extreme, or removes them. Returns by how many bytes the group has grown. */
@@ -129,7 +148,7 @@ final class Group extends StoreEntry {
         @Nullable Object[] row = new Object[1 + 2 * counts.length];
         row[0] = rows;
         for (int call = 0; call < counts.length; call++) {
-            row[1 + 2 * call] = counts[call];
+            row[1 + 2 * call] = isMixed(call) ? List.of(counts[call]) : counts[call];
             row[2 + 2 * call] = settled(call);
         }
         return Rows.concat(row, requireNonNull(columns));

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.state.table.Cursor;
 import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
@@ -40,6 +41,7 @@ final class GroupOperator extends IndexedOperator {
 
     private final RelationStep.Aggregate step;
     private final AggregateCall[] calls;
+    private final byte[] prefix;
     private final int[] allColumns;
     private final Function<byte @Nullable [], Group> reader;
     private final BatchAggregator batches;
@@ -53,6 +55,7 @@ final class GroupOperator extends IndexedOperator {
         this.step = step;
         this.calls = step.calls().toArray(AggregateCall[]::new);
         this.batches = new BatchAggregator(step.groups(), calls);
+        this.prefix = store.key(GROUPS);
         this.allColumns = IntStream.range(0, step.groups().length).toArray();
         this.reader =
                 stored -> stored == null ? new Group(calls.length) : Group.of(calls.length, StoredRows.read(stored, 0));
@@ -112,6 +115,22 @@ final class GroupOperator extends IndexedOperator {
         }
     }
 
+    /** Needs a bag only from the first value whose scale differs from that of the sum. Most sums never get one. */
+    private void countScale(Group group, int at, long deadlineMs, Object value, long weight) {
+        if (!hasScales(group, at)) {
+            if (!(group.settled(at) instanceof BigDecimal sum) || sum.scale() == ((BigDecimal) value).scale()) {
+                return;
+            }
+            group.setMixed(at);
+            addScale(group, at, deadlineMs, sum, group.counts[at]);
+        }
+        addScale(group, at, deadlineMs, value, weight);
+    }
+
+    private boolean hasScales(Group group, int at) {
+        return calls[at].keepsScales(step.retracts()) && (step.keepsAllScales() || calls[at].distinct() || group.isMixed(at));
+    }
+
     private void addScale(Group group, int at, long deadlineMs, Object value, long weight) {
         long scale = ((BigDecimal) value).scale();
         bag(group, calls.length + at, deadlineMs).add(Member.of(SortKeys.of(-scale), new Object[] {scale}), weight);
@@ -121,7 +140,7 @@ final class GroupOperator extends IndexedOperator {
     private long addToBags(Group group, int at, long deadlineMs, Object value, long weight) {
         AggregateCall call = calls[at];
         if (call.keepsScales(step.retracts())) {
-            addScale(group, at, deadlineMs, value, weight);
+            countScale(group, at, deadlineMs, value, weight);
         }
         if (call.isMergeable(step.retracts())) {
             return weight;
@@ -145,15 +164,32 @@ final class GroupOperator extends IndexedOperator {
 
     /** Finds the result that was last sent for a group. The groups must have no deadline. */
     @Override
-    boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor) {
-        Group group = store.peek(store.key(RowStore.NO_DEADLINE, GROUPS, row, columns), reader);
+    boolean scan(byte[] key, Predicate<Member> visitor) {
+        if (held.holds(key)) {
+            return true;
+        }
+        Group group = store.peek(Member.concat(prefix, key), reader);
         @Nullable Object[] sent = group.pending ? group.sent : result(group, RowStore.NO_DEADLINE);
         return sent == null || visitor.test(Member.detached(sent, 1));
     }
 
+    @Override
+    Cursor keys(byte[] from) {
+        return store.scanEntries(prefix, from);
+    }
+
+    @Override
+    boolean sendHeld(BooleanSupplier timeIsUp) {
+        return held.release(this::keys, entry -> {
+                    replace(null, result(store.entry(Member.concat(prefix, entry.key()), _ -> entry.value(), reader), RowStore.NO_DEADLINE), 0);
+                    onChangeSent();
+                },
+                timeIsUp);
+    }
+
     private Group open(@Nullable Object[] row, int[] columns, long deadlineMs) {
         Group group = store.entry(store.key(deadlineMs, GROUPS, row, columns), reader);
-        if (!group.pending && step.deadline() == null) {
+        if (!group.pending && step.deadline() == null && !held.holds(row, columns)) {
             group.pending = true;
             group.timestampMs = 0;
             group.sent = result(group, deadlineMs);
@@ -203,7 +239,7 @@ final class GroupOperator extends IndexedOperator {
                 store.onChanged(group);
             }
             Object value = group.settled(at);
-            if (calls[at].keepsScales(step.retracts()) && value instanceof BigDecimal sum) {
+            if (hasScales(group, at) && value instanceof BigDecimal sum) {
                 Member largest =
                         requireNonNull(bag(group, calls.length + at, deadlineMs).first(Bytes.EMPTY));
                 value = sum.setScale(((Long) requireNonNull(largest.row()[0])).intValue(), RoundingMode.UNNECESSARY);

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.operator.relation.store.RowBag;
@@ -14,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class IndexOperator extends IndexedOperator {
 
     private final RelationStep.Index step;
+    private final byte[] prefix;
 
     IndexOperator(OperatorSetup setup, RelationStep.Index step) {
         super(setup, step);
         this.step = step;
+        this.prefix = store.key(0);
     }
 
     static RowBag bag(RowStore store, @Nullable Object[] row, int[] keys) {
@@ -35,7 +38,12 @@ final class IndexOperator extends IndexedOperator {
     }
 
     @Override
-    boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor) {
-        return bag(store, row, columns).scan(visitor);
+    boolean scan(byte[] key, Predicate<Member> visitor) {
+        return store.bag(Member.concat(prefix, key)).scan(visitor);
+    }
+
+    @Override
+    Cursor keys(byte[] from) {
+        return store.scanEntries(prefix, from);
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
@@ -51,11 +52,11 @@ final class IndexReader {
         }
     }
 
-    /** Passes the rows whose key is in some columns of a row to a visitor, until it returns false. */
-    void scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor) {
-        Member gone = receivedFor(removed, row, columns);
+    /** Passes the rows of a key to a visitor, until it returns false. */
+    void scan(byte[] key, Predicate<Member> visitor) {
+        Member gone = receivedFor(removed, key);
         long[] copiesToSkip = {gone == null ? 0 : gone.copies};
-        boolean goesOn = index.scan(row, columns, stored -> {
+        boolean goesOn = index.scan(key, stored -> {
             @Nullable Object[] own = mapper.apply(stored.row());
             if (own == null) {
                 return true;
@@ -66,25 +67,29 @@ final class IndexReader {
             copiesToSkip[0] -= skipped;
             return skipped == stored.copies || visitor.test(Member.detached(own, stored.copies - skipped));
         });
-        Member newest = receivedFor(added, row, columns);
+        Member newest = receivedFor(added, key);
         if (goesOn && newest != null) {
             visitor.test(newest);
         }
     }
 
-    /** Returns a row that the side has received, if the index does not show its change yet, and if it has the key in some columns of another row. */
-    private @Nullable Member receivedFor(@Nullable Member received, @Nullable Object[] row, int[] columns) {
+    /** Returns a row that the side has received, if the index does not show its change yet, and if it has the key. */
+    private @Nullable Member receivedFor(@Nullable Member received, byte[] key) {
         return version == index.version()
                         && received != null
-                        && Arrays.equals(SortKeys.of(received.row(), keys), SortKeys.of(row, columns))
+                        && Arrays.equals(SortKeys.of(received.row(), keys), key)
                 ? received
                 : null;
     }
 
+    Cursor keys(byte[] from) {
+        return index.keys(from);
+    }
+
     /** Returns the number of rows with a key. It stops counting once they are more than the limit. */
-    long count(@Nullable Object[] row, int[] columns, long limit) {
+    long count(byte[] key, long limit) {
         long[] count = {0};
-        scan(row, columns, member -> {
+        scan(key, member -> {
             count[0] += member.copies;
             return count[0] <= limit;
         });

@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.plan.RelationStep;
@@ -18,10 +20,13 @@ abstract class IndexedOperator extends StatefulOperator {
     /**
      * Passes the rows of a key to a visitor, until it returns false. While the operator sends a change, these are the rows before that change.
      *
-     * @param columns the places of the key's values in the given row
+     * @param key the {@link SortKeys} of its values
      * @return false if the visitor has ended the scan
      */
-    abstract boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor);
+    abstract boolean scan(byte[] key, Predicate<Member> visitor);
+
+    /** Returns the keys that may have rows, from one on, in their order. */
+    abstract Cursor keys(byte[] from);
 
     /** Returns a number that rises whenever the operator has sent a change, and {@link #scan} begins to include it. */
     final long version() {

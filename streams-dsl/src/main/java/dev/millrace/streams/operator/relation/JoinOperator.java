@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.record.stored.SortKeys;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
@@ -64,6 +66,11 @@ final class JoinOperator extends StatefulOperator {
         left.onChange(row, weight, timestampMs);
     }
 
+    @Override
+    boolean sendHeld(BooleanSupplier timeIsUp) {
+        return (step.left().alone() == Alone.NONE ? right : left).release(timeIsUp);
+    }
+
     private final class Side extends RelationOperator {
 
         private final JoinInput input;
@@ -91,9 +98,38 @@ final class JoinOperator extends StatefulOperator {
         @Override
         void onChange(@Nullable Object[] row, long weight, long timestampMs) {
             partners = 0;
-            if (input.canMatch(row) && !join(row, weight, timestampMs)) {
-                return;
+            if (input.canMatch(row) && held.holds(row, input.keys())) {
+                keep(row, weight);
+            } else if (!input.canMatch(row) || join(row, weight, timestampMs)) {
+                maybeSendAlone(row, weight, timestampMs);
             }
+        }
+
+        private void keep(@Nullable Object[] row, long weight) {
+            if (index == null) {
+                maybeLogNewKeys();
+                bag(0, row, input.keys()).add(Member.of(Bytes.EMPTY, row), weight);
+            }
+        }
+
+        /** Sends all results of the held keys. This side is the preserved one, so each result has one of its rows. */
+        boolean release(BooleanSupplier timeIsUp) {
+            byte[] prefix = store.key(isLeft ? 0 : 1);
+            Predicate<Member> sender = member -> {
+                partners = 0;
+                if (input.canMatch(member.row())) {
+                    meet(0, 0, member.row(), member.copies, 0);
+                    maybeSendAlone(member.row(), member.copies, 0);
+                }
+                return true;
+            };
+            IndexReader shared = index;
+            return shared == null
+                    ? held.release(from -> store.scanEntries(prefix, from), entry -> RowBag.read(store, prefix, entry).scan(sender), timeIsUp)
+                    : held.release(shared::keys, entry -> shared.scan(entry.key(), sender), timeIsUp);
+        }
+
+        private void maybeSendAlone(@Nullable Object[] row, long weight, long timestampMs) {
             if (input.alone() == (partners == 0 ? Alone.UNMATCHED : Alone.MATCHED)) {
                 sendAlone(row, weight, timestampMs);
             }
@@ -103,7 +139,7 @@ final class JoinOperator extends StatefulOperator {
         private boolean join(@Nullable Object[] row, long weight, long timestampMs) {
             if (index != null) {
                 // The number matters only if it is 0 before or after the change.
-                long ownRows = other().input.alone() == Alone.NONE ? 0 : index.count(row, input.keys(), Math.abs(weight));
+                long ownRows = other().input.alone() == Alone.NONE ? 0 : index.count(SortKeys.of(row, input.keys()), Math.abs(weight));
                 meet(0, ownRows, row, weight, timestampMs);
                 index.onReceived(row, weight);
                 return true;
@@ -143,7 +179,7 @@ final class JoinOperator extends StatefulOperator {
             RowBag candidates = shared == null ? other.bag(segment, row, input.keys()) : null;
             boolean turnsOthers = other.input.alone() != Alone.NONE && (ownRows == 0 || ownRows + weight == 0);
             if (step.condition() == null && !step.pairs() && !turnsOthers) {
-                partners = shared == null ? requireNonNull(candidates).size() : shared.count(row, input.keys(), 0);
+                partners = shared == null ? requireNonNull(candidates).size() : shared.count(SortKeys.of(row, input.keys()), 0);
                 return;
             }
             Predicate<Member> visitor = partner -> {
@@ -163,7 +199,7 @@ final class JoinOperator extends StatefulOperator {
             if (shared == null) {
                 requireNonNull(candidates).scan(visitor);
             } else {
-                shared.scan(row, input.keys(), visitor);
+                shared.scan(SortKeys.of(row, input.keys()), visitor);
             }
         }
 

@@ -28,8 +28,9 @@ abstract class StatefulOperator extends RelationOperator {
     private static final long WESTMOST_ZONE_MS = Duration.ofHours(12).toMillis();
 
     final RowStore store;
+    final HeldKeys held;
 
-    /** Null if the store is the operator's own. Else only {@link FailingRows} may use it, and their keys begin with this. */
+    /** Null if the store is the operator's own. Else the operator must not use its entries, and the keys of its failing rows begin with this. */
     private final byte @Nullable [] guestPrefix;
 
     private final boolean expires;
@@ -54,6 +55,7 @@ abstract class StatefulOperator extends RelationOperator {
         PlanNode keeper = step.state().keeper();
         this.store = keeper == null ? setup.openStore(spec, opened -> new RowStore(opened, memory)) : storeOf(keeper, setup);
         this.guestPrefix = keeper == null ? null : store.guestKey(RowStore.Guest.FAILING_ROWS, spec.name());
+        this.held = new HeldKeys(store, step.state().holdsLoad() ? spec.name() : null, context);
         this.expires = step.expires();
         this.behindClockMs = step.state().inLocalTime() ? WESTMOST_ZONE_MS : 0;
         this.holdsResults = expires && step.holdsResults();
@@ -77,6 +79,7 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public final void start() {
+        held.start();
         if (failingRows != null) {
             failingRows.start();
         }
@@ -113,6 +116,11 @@ abstract class StatefulOperator extends RelationOperator {
         if (!expires && store.hasManyNewChanges()) {
             store.logNewKeys(context.wallClockMs());
         }
+    }
+
+    /** Sends the results of {@link #held} keys. Returns false if the flush has to be continued. */
+    boolean sendHeld(BooleanSupplier timeIsUp) {
+        return true;
     }
 
     /** Called for each entry whose deadline has passed, before it is deleted. */
@@ -170,7 +178,7 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public final boolean flush(BooleanSupplier timeIsUp) {
-        if (!(streamTime == null ? sendPending(timeIsUp) : onWatermark(streamTime.timeMs(), timeIsUp))) {
+        if (!(streamTime == null ? sendPending(timeIsUp) : onWatermark(streamTime.timeMs(), timeIsUp)) || !sendHeld(timeIsUp)) {
             return false;
         }
         if (failingRows != null) {

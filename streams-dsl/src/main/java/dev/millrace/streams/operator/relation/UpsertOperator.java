@@ -1,5 +1,9 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.state.table.MergedCursor;
+import dev.millrace.streams.state.table.ByteRow;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.operator.relation.store.RowBag;
 import dev.millrace.streams.operator.relation.store.Member;
@@ -33,6 +37,9 @@ final class UpsertOperator extends IndexedOperator {
     private static final int STRAYS = 1;
     private static final int HAS_STRAYS = 2;
 
+
+    /** The beginning of each record key, which {@link ReadOperator} makes of a list of values. */
+    private static final byte[] RECORDS = Arrays.copyOf(SortKeys.asList(Bytes.EMPTY), 1);
 
     private final int width;
 
@@ -76,12 +83,35 @@ final class UpsertOperator extends IndexedOperator {
     }
 
     @Override
-    boolean scan(@Nullable Object[] row, int[] columns, Predicate<Member> visitor) {
-        byte[] key = recordKey(row, columns);
-        @Nullable Object[] found = Arrays.equals(key, changingKey) ? changingRow : store.peek(key, StoreEntry.Plain::new).row;
-        boolean hasKey = found != null && found.length <= width && !(hasStrays() && isStray(key, found));
-        return (!hasKey || visitor.test(Member.detached(requireNonNull(found), 1)))
-                && (!hasStrays() || strays(row, columns).scan(visitor));
+    boolean scan(byte[] key, Predicate<Member> visitor) {
+        byte[] recordKey = SortKeys.asList(key);
+        @Nullable Object[] row = Arrays.equals(recordKey, changingKey) ? changingRow : store.peek(recordKey, StoreEntry.Plain::new).row;
+        boolean hasKey = row != null && row.length <= width && !(hasStrays() && isStray(recordKey, row));
+        return (!hasKey || visitor.test(Member.detached(requireNonNull(row), 1)))
+                && (!hasStrays() || strays(key).scan(visitor));
+    }
+
+    @Override
+    Cursor keys(byte[] from) {
+        Cursor records = store.scanEntries(RECORDS, from);
+        Cursor regular = new Cursor() {
+            @Override
+            public @Nullable ByteRow next() {
+                for (ByteRow record = records.next(); record != null; record = records.next()) {
+                    @Nullable Object[] row = StoredRows.read(requireNonNull(record.value()), 0);
+                    if (row.length <= width && !isStray(Member.concat(RECORDS, record.key()), row)) {
+                        return new ByteRow(SortKeys.of(row, requireNonNull(indexKeys)), record.value());
+                    }
+                }
+                return null;
+            }
+
+            @Override
+            public void close() {
+                records.close();
+            }
+        };
+        return new MergedCursor(regular, store.scanEntries(store.key(STRAYS), from), true);
     }
 
     private void keepIfStray(byte[] key, @Nullable Object @Nullable [] row, long weight) {
@@ -90,12 +120,12 @@ final class UpsertOperator extends IndexedOperator {
                 store.put(store.key(HAS_STRAYS), new byte[] {1}, context.wallClockMs());
                 hasStrays = true;
             }
-            strays(row, indexKeys).add(Member.of(Bytes.EMPTY, row), weight);
+            strays(SortKeys.of(row, indexKeys)).add(Member.of(Bytes.EMPTY, row), weight);
         }
     }
 
     private boolean isStray(byte[] key, @Nullable Object[] row) {
-        return !Arrays.equals(key, recordKey(row, requireNonNull(indexKeys)));
+        return !Arrays.equals(key, SortKeys.asList(SortKeys.of(row, requireNonNull(indexKeys))));
     }
 
     private boolean hasStrays() {
@@ -105,15 +135,8 @@ final class UpsertOperator extends IndexedOperator {
         return hasStrays;
     }
 
-    private RowBag strays(@Nullable Object[] row, int[] columns) {
-        return store.bag(store.key(RowStore.NO_DEADLINE, STRAYS, row, columns));
-    }
-
-    /** Returns the record key that has the values of some columns, in the form of {@link ReadOperator}. Record keys are read as whole numbers and texts. */
-    private static byte[] recordKey(@Nullable Object[] row, int[] columns) {
-        List<@Nullable Object> parts = Arrays.asList(Rows.select(row, columns));
-        parts.replaceAll(part -> part instanceof UUID ? part.toString() : part);
-        return SortKeys.of(parts);
+    private RowBag strays(byte[] key) {
+        return store.bag(Member.concat(store.key(STRAYS), key));
     }
 
     /** Returns a row, or else counts its unreadable record and returns null. */

@@ -41,6 +41,15 @@ public final class SortKeys {
         return out.toBytes();
     }
 
+    /** Takes the bytes of some values, and returns those of the list of these values. */
+    public static byte[] asList(byte[] values) {
+        byte[] list = new byte[values.length + 2];
+        list[0] = VALUE;
+        System.arraycopy(values, 0, list, 1, values.length);
+        list[list.length - 1] = FIRST;
+        return list;
+    }
+
     @SuppressWarnings("unchecked")
     public static int compare(Object one, Object other) {
         return one instanceof Number || one instanceof Temporal

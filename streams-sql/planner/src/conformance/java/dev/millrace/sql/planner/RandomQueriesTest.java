@@ -123,6 +123,25 @@ class RandomQueriesTest {
         }
     }
 
+    /** Fills the tables as a first load does. Changes and crashes go on while its results are released. */
+    private static void load(QueryDriver query, RandomTables tables, Random random) {
+        query.beginLoad();
+        for (int left = 8 * tables.rowsMax; left > 0; left--) {
+            tables.change(query);
+            switch (random.nextInt(12)) {
+                case 0 -> query.crash();
+                case 1, 2, 3 -> {
+                    if (left < 2 * tables.rowsMax) {
+                        query.onLoadRead();
+                    }
+                    query.commit();
+                }
+                default -> {}
+            }
+        }
+        query.endLoad();
+    }
+
     private static void compare(QueryPlan plan, RandomTables tables, Random random) throws SQLException {
         // With the least memory, operators spill in the middle of records and flushes.
         Map<String, ?> config = random.nextBoolean() ? Map.of("state.memory.max.bytes", 65_536) : Map.of();
@@ -135,6 +154,9 @@ class RandomQueriesTest {
                 oracle.advance(query, now, later);
                 now = later;
 
+                if (commit == 0 && random.nextBoolean()) {
+                    load(query, tables, random);
+                }
                 for (int changes = commit == 1 ? 5 * tables.rowsMax : random.nextInt(12); changes > 0; changes--) {
                     tables.change(query);
                     switch (random.nextInt(40)) {

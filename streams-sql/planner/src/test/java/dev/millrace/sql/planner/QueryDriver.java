@@ -1,5 +1,10 @@
 package dev.millrace.sql.planner;
 
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.assertj.core.util.introspection.FieldSupport;
+import java.util.stream.Stream;
+import dev.millrace.streams.process.TaskGraph;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
@@ -58,6 +63,8 @@ public final class QueryDriver implements AutoCloseable {
     private final Map<String, Input> inputs = new HashMap<>();
     private final Map<String, Output> outputs = new HashMap<>();
 
+    private Stepping stepping = Stepping.NONE;
+
     public QueryDriver(QueryPlan plan) {
         this(plan, Map.of(), plan.partitions() == 1 ? 1 : 2);
     }
@@ -115,10 +122,44 @@ public final class QueryDriver implements AutoCloseable {
 
     public void crash() {
         driver.crash();
+        applyStepping();
     }
 
     public void rebalance() {
         driver.rebalance();
+        applyStepping();
+    }
+
+    /** Has the tasks take their input as the first load of mirrors. */
+    public void beginLoad() {
+        stepping = Stepping.UNDER_WAY;
+        applyStepping();
+    }
+
+    /** Lets the next commits send the results of the load to the operators downstream. */
+    public void onLoadRead() {
+        tasks().forEach(TaskGraph::onPositionRead);
+    }
+
+    /** Commits until the topics have the results of the load. */
+    public void endLoad() {
+        stepping = Stepping.NONE;
+        applyStepping();
+        do {
+            commit();
+        } while (tasks().anyMatch(TaskGraph::awaitsPosition));
+    }
+
+    private void applyStepping() {
+        tasks().forEach(task -> task.setStepping(stepping));
+    }
+
+    /** Only a worker takes steps, so the driver's public methods know nothing of them. */
+    @SuppressWarnings("unchecked")
+    private Stream<TaskGraph> tasks() {
+        Object application = FieldSupport.EXTRACTION.fieldValue("application", Object.class, driver);
+        return (Stream<TaskGraph>) ReflectionSupport.invokeMethod(
+                ReflectionSupport.findMethod(application.getClass(), "chains").orElseThrow(), application);
     }
 
     /** Closes all windows, and reports the rows that still fail. */

@@ -45,7 +45,11 @@ public final class PlanJson {
     public static QueryPlan read(String json) {
         try {
             String plain = LongSettings.unpack(json);
-            return (FIRST_NUMBER.matcher(plain).find() ? NUMBERED : JSON).readValue(plain, QueryPlan.class);
+            QueryPlan plan = (FIRST_NUMBER.matcher(plain).find() ? NUMBERED : JSON).readValue(plain, QueryPlan.class);
+            if (plan.revision() > QueryPlan.REVISION) {
+                throw new IOException("Unknown revision " + plan.revision());
+            }
+            return plan;
         } catch (IOException | IllegalArgumentException e) {
             throw new SqlException(
                     "the stored plan is damaged or from a later release: upgrade the worker, or apply with --recompute",

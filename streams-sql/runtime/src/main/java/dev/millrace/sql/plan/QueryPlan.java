@@ -15,12 +15,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param graceMs how late an event may be; null if results are corrected for ever
  * @param partitions of the state; with 1, one task computes all of it
- * @param sharesStores whether a step that keeps only failing rows puts them into a store upstream; false in the plans of earlier releases
+ * @param revision of the form of the state: {@link #REVISION}, or 0 in the plans of earlier releases
  */
-public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions, boolean sharesStores) {
+public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions, int revision) {
+
+    /**
+     * From revision 1 on, steps that keep only failing rows have no store, aggregates and outer joins hold the results of a first load, and a
+     * sum counts the scales of its values only if they differ.
+     */
+    public static final int REVISION = 1;
 
     public QueryPlan(List<View> views, @Nullable Long graceMs, int partitions) {
-        this(views, graceMs, partitions, true);
+        this(views, graceMs, partitions, REVISION);
     }
 
     public record View(Table result, Node root) {}

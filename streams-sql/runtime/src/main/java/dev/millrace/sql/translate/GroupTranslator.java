@@ -59,12 +59,13 @@ final class GroupTranslator {
         var partial = new RelationStep.PartialAggregate(Translation.array(groups), calls, retracts, takesBatches);
         List<Integer> keys = inTwoSteps ? partial.resultGroups() : groups;
         var step = new RelationStep.Aggregate(
-                translation.state("groups", aggregate),
+                translation.state("groups", aggregate).holdingLoad(translation.mayHoldLoad() && !groups.isEmpty()),
                 Translation.array(keys),
                 calls,
                 retracts,
                 inTwoSteps,
                 takesBatches && !inTwoSteps,
+ inTwoSteps || translation.plan.revision() == 0,
                 deadline);
         return translation
                 .placeBy(

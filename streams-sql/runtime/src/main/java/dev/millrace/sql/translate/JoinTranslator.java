@@ -45,9 +45,12 @@ final class JoinTranslator {
         RelationStep.State state = leftSource != null && rightSource != null
                 ? translation.failures("join", leftRows.rows())
                 : translation.state("join", join);
+        // These joins take back a result when its row gets a partner.
+        boolean isOuter = join.kind() == Join.Kind.LEFT || join.kind() == Join.Kind.RIGHT || join.kind() == Join.Kind.ANTI;
+        boolean holdsLoad = translation.mayHoldLoad() && isOuter && join.condition() == null && !join.keys().isEmpty();
         Relation joined = Relation.of(
                 NodeText.name(join),
-                new RelationStep.Join(state, left, right, pairs, condition, tentative, leftSource, rightSource),
+                new RelationStep.Join(state.holdingLoad(holdsLoad), left, right, pairs, condition, tentative, leftSource, rightSource),
                 List.of(leftRows.rows(), place(join, 1, translation).rows()));
         return new Placed(joined, right.alone() == Alone.NONE ? leftRows.by() : null);
     }

@@ -68,9 +68,9 @@ final class Translation {
                 .withLocalTime(times.areLocal());
     }
 
-    /** Returns the state of a step that keeps only failing rows. It needs no store if its input has one. */
+    /** Returns the state of a step that keeps no rows but failing ones. It needs no store if its input has one. */
     RelationStep.State failures(String kind, Relation input) {
-        return state(kind).keptBy(plan.sharesStores() ? nearestStore(input) : null);
+        return state(kind).keptBy(plan.revision() > 0 ? nearestStore(input) : null);
     }
 
     /** Returns the nearest node upstream in the same task that has a store. Jobs have data there, so the same plan must always lead to the same node. */
@@ -79,6 +79,11 @@ final class Translation {
                 .filter(node -> node.step() instanceof RelationStep.Stateful step && !step.stores().isEmpty())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns whether the present node may hold its results during a first load. State that expires can't, and a loop needs its results at once. */
+    boolean mayHoldLoad() {
+        return plan.revision() > 0 && plan.graceMs() == null && !inLoop;
     }
 
     private String next(String kind) {

@@ -55,6 +55,13 @@ public final class RowBag extends StoreEntry {
         }
     }
 
+    /** Returns a bag that {@link RowStore#scanEntries} has found. It is not cached, and must not be changed. */
+    public static RowBag read(RowStore store, byte[] prefix, ByteRow entry) {
+        var bag = new RowBag(store, entry.value());
+        bag.key = Member.concat(prefix, entry.key());
+        return bag;
+    }
+
     /** Returns the copies of all rows. */
     public long size() {
         return size;

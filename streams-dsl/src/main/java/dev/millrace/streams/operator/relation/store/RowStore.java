@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation.store;
 
+import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.ValueException;
@@ -45,10 +46,11 @@ public final class RowStore implements RestorableStore, TableOwner {
     /** So few entries rarely outlive a collection of the young generation. */
     private static final int NEW_ENTRIES_MAX = 1024;
 
-    /** The data that operators downstream keep in a store. */
+    /** The data that a store keeps beside its entries, also for operators downstream. */
     public enum Guest {
         RESULT_CHANGES(0),
-        FAILING_ROWS(1);
+        FAILING_ROWS(1),
+        HELD_KEYS(2);
 
         private final int part;
 
@@ -103,7 +105,7 @@ public final class RowStore implements RestorableStore, TableOwner {
         return key(NO_DEADLINE, part, new Object[0], new int[0]);
     }
 
-    /** Returns the beginning of the keys of an operator downstream. Their deadline never comes, and they never have entries. */
+    /** Returns the beginning of the keys of such data for one operator. Their deadline never comes, and they never have entries. */
     public byte[] guestKey(Guest kind, String name) {
         return key(Long.MAX_VALUE, kind.part, new Object[] {name}, new int[] {0});
     }
@@ -115,7 +117,7 @@ public final class RowStore implements RestorableStore, TableOwner {
 
     /** @param flushed returns the key's value at the last flush, for a caller who knows it without the table */
     @SuppressWarnings("unchecked") // A key's part decides its class.
-    <E extends StoreEntry> E entry(
+    public <E extends StoreEntry> E entry(
             byte[] key, Function<byte[], byte @Nullable []> flushed, Function<byte @Nullable [], E> reader) {
         StoreEntry known = cache.get(new ByteKey(key));
         if (known != null) {
@@ -196,6 +198,30 @@ public final class RowStore implements RestorableStore, TableOwner {
     public Cursor scan(KeyRange range, boolean forward) {
         write();
         return table.scan(range, forward);
+    }
+
+    /** Returns the entries with a prefix, from a key on, but not the rows of their bags. That key and the returned ones lack the prefix. */
+    public Cursor scanEntries(byte[] prefix, byte[] from) {
+        Cursor rows = scan(new KeyRange(Member.concat(prefix, from), KeyRange.withPrefix(prefix).to()), true);
+        return new Cursor() {
+            private byte @Nullable [] last;
+
+            @Override
+            public @Nullable ByteRow next() {
+                for (ByteRow row = rows.next(); row != null; row = rows.next()) {
+                    if (last == null || Arrays.mismatch(last, row.key()) < last.length) {
+                        last = row.key();
+                        return new ByteRow(Arrays.copyOfRange(last, prefix.length, last.length), row.value());
+                    }
+                }
+                return null;
+            }
+
+            @Override
+            public void close() {
+                rows.close();
+            }
+        };
     }
 
     /** Deletes the entries up to a deadline, in the order of their keys. Returns false if the time was up before. A flush must follow. */
