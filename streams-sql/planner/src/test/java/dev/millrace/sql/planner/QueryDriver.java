@@ -150,6 +150,14 @@ public final class QueryDriver implements AutoCloseable {
         } while (tasks().anyMatch(TaskGraph::awaitsPosition));
     }
 
+    public boolean hasFailingRows() {
+        return tasks().anyMatch(TaskGraph::awaitsCorrection);
+    }
+
+    public boolean hasDeferredWork() {
+        return tasks().anyMatch(TaskGraph::hasDeferredWork);
+    }
+
     private void applyStepping() {
         tasks().forEach(task -> task.setStepping(stepping));
     }

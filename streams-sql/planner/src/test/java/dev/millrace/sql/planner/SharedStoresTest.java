@@ -80,6 +80,83 @@ class SharedStoresTest {
         assertThat(Explanation.of(plan)).contains("INDEX BY customer  [keeps all rows, once for several joins");
     }
 
+    private static String totals(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(at -> """
+                        CREATE VIEW v%d AS SELECT c.country, count(*) FILTER (WHERE o.cents > %1$d)
+                        FROM orders o JOIN customers c ON c.id = o.customer GROUP BY c.country;""".formatted(at))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void a_single_aggregate_goes_before_its_join_which_then_stores_nothing() {
+        assertThat(stores(TABLES.plan(totals(1)))).containsExactlyInAnyOrder("table-1", "table-2", "groups-1", "groups-2");
+    }
+
+    @Test
+    void many_aggregates_share_their_join() {
+        QueryPlan plan = TABLES.plan(totals(100));
+
+        assertThat(plan.nodes()).filteredOn(Join.class::isInstance).hasSize(1);
+        assertThat(stores(plan)).hasSize(103);
+    }
+
+    @Test
+    void only_a_join_without_a_key_is_marked_as_expensive() {
+        assertThat(Explanation.of(TABLES.plan("SELECT o.id FROM orders o JOIN visits v ON o.note LIKE v.page"))).contains("expensive");
+        assertThat(Explanation.of(TABLES.plan("SELECT o.id FROM orders o JOIN visits v ON o.note = v.page"))).doesNotContain("expensive");
+        assertThat(Explanation.of(TABLES.plan("SELECT id FROM orders WHERE cents > (SELECT avg(cents) FROM orders)"))).doesNotContain("expensive");
+    }
+
+    @Test
+    void an_outer_join_takes_no_result_back_in_a_first_load() {
+        QueryPlan plan = TABLES.plan("""
+                SELECT c.id, 100 / coalesce(o.cents, 0) AS share
+                FROM customers c LEFT JOIN (SELECT customer, sum(cents) AS cents FROM orders GROUP BY customer) o ON o.customer = c.id""");
+        try (var query = new QueryDriver(plan)) {
+            query.beginLoad();
+            query.put("customers", 7L, Map.of("id", 7L));
+            query.commit();
+            query.put("orders", 1L, Map.of("id", 1L, "customer", 7L, "cents", 0L));
+            query.commit();
+
+            assertThat(query.hasFailingRows()).as("a row without a sum, or with a sum of 0").isFalse();
+            query.put("orders", 2L, Map.of("id", 2L, "customer", 7L, "cents", 50L));
+            query.endLoad();
+
+            assertThat(query.rows(Tables.RESULT)).containsExactly(List.of(7L, 2L));
+        }
+    }
+
+    @Test
+    void a_load_whose_results_take_several_commits_is_right_despite_changes_and_crashes() {
+        QueryPlan plan = TABLES.plan("""
+                SELECT c.id, o.cents
+                FROM customers c LEFT JOIN (SELECT customer, sum(cents) AS cents FROM orders GROUP BY customer) o ON o.customer = c.id""");
+        try (var query = new QueryDriver(plan, Map.of("state.memory.max.bytes", 65_536), 1)) {
+            query.beginLoad();
+            for (long id = 0; id < 1000; id++) {
+                query.put("customers", id, Map.of("id", id));
+                query.put("orders", id, Map.of("id", id, "customer", id / 2, "cents", 1L));
+            }
+            query.commit();
+            long rounds = 0;
+            do {
+                query.crash();
+                query.put("orders", 1000 + rounds, Map.of("id", 1000 + rounds, "customer", rounds * 499 % 1000, "cents", 1L));
+                query.onLoadRead();
+                query.commit();
+                rounds++;
+            } while (query.hasDeferredWork());
+            query.endLoad();
+
+            List<List<Object>> rows = query.rows(Tables.RESULT);
+            assertThat(rounds).isGreaterThan(2);
+            assertThat(rows).hasSize(1000);
+            assertThat(rows.stream().mapToLong(row -> row.get(1) instanceof Long cents ? cents : 0).sum()).isEqualTo(1000 + rounds);
+        }
+    }
+
     @Test
     void a_step_that_can_fail_has_no_store_and_reports_a_row_that_stays_bad_after_a_crash() {
         QueryPlan plan = TABLES.plan("SELECT id, 100 / cents AS share FROM orders");

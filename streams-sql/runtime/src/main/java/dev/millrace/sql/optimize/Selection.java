@@ -25,6 +25,17 @@ record Selection(Node node, List<Integer> places) {
         return new Selection(node, upTo(former.columns().size()).stream().map(kept::indexOf).toList());
     }
 
+    static List<Expression> columnsOf(Node node) {
+        List<Column> columns = node.columns();
+        return IntStream.range(0, columns.size()).<Expression>mapToObj(at -> new Expression.Reference(at, columns.get(at).type())).toList();
+    }
+
+    /** Returns a node with some columns of another one. */
+    static Node.Project projection(Node input, List<Integer> kept) {
+        List<Column> columns = input.columns();
+        return new Node.Project(input, kept.stream().map(columnsOf(input)::get).toList(), kept.stream().map(at -> columns.get(at).name()).toList());
+    }
+
     static List<Integer> upTo(int end) {
         return IntStream.range(0, end).boxed().toList();
     }
@@ -37,14 +48,10 @@ record Selection(Node node, List<Integer> places) {
     /** Returns a replacement with exactly some columns of the former node, in the given order. */
     Selection only(List<Integer> kept, Node former) {
         List<Integer> read = kept.stream().map(places::get).toList();
-        List<Column> columns = node.columns();
         List<Column> formerColumns = former.columns();
-        Node exact = read.equals(upTo(columns.size()))
+        Node exact = read.equals(upTo(node.columns().size()))
                 ? node
-                : new Node.Project(
-                        node,
-                        read.stream().<Expression>map(at -> new Expression.Reference(at, columns.get(at).type())).toList(),
-                        kept.stream().map(at -> formerColumns.get(at).name()).toList());
+                : new Node.Project(node, read.stream().map(columnsOf(node)::get).toList(), kept.stream().map(at -> formerColumns.get(at).name()).toList());
         return keeping(kept, former, exact);
     }
 

@@ -65,7 +65,7 @@ public final class UnusedColumns {
                 Selection.keeping(own, node, new Node.Project(input, pick(values, own, 0), pick(names, own, 0)));
             case Aggregate(var input, var groups, var calls) ->
                 keepingFirst(groups.size(), own, node, new Aggregate(input, groups, pick(calls, own, groups.size())));
-            case Over _, Timed _ when own.isEmpty() -> Selection.keeping(wanted, node, projection(node.inputs().getFirst(), wanted));
+            case Over _, Timed _ when own.isEmpty() -> Selection.keeping(wanted, node, Selection.projection(node.inputs().getFirst(), wanted));
             case Over(var input, var groups, var order, var calls) ->
                 keepingFirst(passed, own, node, new Over(input, groups, order, pick(calls, own, passed)));
             case Rank(var input, var groups, var order, var kind, int first, int last, _) when own.isEmpty() ->
@@ -81,14 +81,6 @@ public final class UnusedColumns {
 
     private static Selection keepingFirst(int count, List<Integer> further, Node former, Node node) {
         return Selection.keeping(Stream.concat(Selection.upTo(count).stream(), further.stream()).distinct().toList(), former, node);
-    }
-
-    private static Node projection(Node input, List<Integer> kept) {
-        List<Column> columns = input.columns();
-        return new Node.Project(
-                input,
-                kept.stream().<Expression>map(at -> new Expression.Reference(at, columns.get(at).type())).toList(),
-                kept.stream().map(at -> columns.get(at).name()).toList());
     }
 
     private List<Integer> needsOfInput(Node node, int input) {
@@ -112,7 +104,7 @@ public final class UnusedColumns {
         }
         Node copy = replacement.node();
         boolean changesNothing = copy instanceof Node.Project project
-                && project.equals(projection(project.input(), Selection.upTo(project.input().columns().size())));
+                && project.equals(Selection.projection(project.input(), Selection.upTo(project.input().columns().size())));
         return own.then(changesNothing ? Selection.of(copy.inputs().getFirst()) : replacement);
     }
 

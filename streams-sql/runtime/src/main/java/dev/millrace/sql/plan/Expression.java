@@ -1,5 +1,6 @@
 package dev.millrace.sql.plan;
 
+import java.util.stream.Stream;
 import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -16,6 +17,15 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Expression {
 
     SqlType type();
+
+    /** Returns the columns that this expression reads, once for each use. */
+    default Stream<Reference> columns() {
+        return switch (this) {
+            case Reference column -> Stream.of(column);
+            case Literal _ -> Stream.of();
+            case Call call -> call.arguments().stream().flatMap(Expression::columns);
+        };
+    }
 
     /** Returns this expression with another one in the place of each column. */
     default Expression replacing(Function<Reference, Expression> columns) {

@@ -69,6 +69,6 @@ public record Join(
 
     @Override
     public int hashCode() {
-        return Objects.hash(kind, keys, condition, columns());
+        return Objects.hash(left, right.columns(), kind, keys, condition);
     }
 }

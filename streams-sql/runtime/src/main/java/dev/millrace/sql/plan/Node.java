@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A relational operator. Numbers are positions among the columns of its input. Equal nodes of a plan are computed once.
  *
  * <p>Views that read the same views make a graph whose paths may be exponentially many. So code that goes through a plan visits each node
- * once, as {@link #inOrder} does, and the hash of a node with several inputs leaves them out.
+ * once, as {@link #inOrder} does, and the hash of a node with several inputs follows only the first.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 @JsonSubTypes({
@@ -134,7 +134,7 @@ public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Un
 
         @Override
         public int hashCode() {
-            return 31 * inputs.size() + columns().hashCode();
+            return 31 * inputs.size() + inputs.getFirst().hashCode();
         }
     }
 }

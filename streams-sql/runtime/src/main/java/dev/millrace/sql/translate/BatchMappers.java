@@ -38,15 +38,8 @@ final class BatchMappers {
             return batch -> batch.columns().get(reference.column());
         }
         Evaluator evaluator = translation.evaluator(value);
-        int[] read = columnsIn(value).distinct().toArray();
+        int[] read = value.columns().mapToInt(Expression.Reference::column).distinct().toArray();
         return batch -> batch.compute(read, evaluator::evaluate);
-    }
-
-    private static IntStream columnsIn(Expression value) {
-        if (value instanceof Expression.Call call) {
-            return call.arguments().stream().flatMapToInt(BatchMappers::columnsIn);
-        }
-        return value instanceof Expression.Reference reference ? IntStream.of(reference.column()) : IntStream.empty();
     }
 
 }

@@ -256,7 +256,7 @@ final class EventTimes {
                 || node instanceof Node.Unnest
                 || node instanceof Window
                 || (node instanceof Join join && join.lookup());
-        return passes && readsOnly(value, node.inputs().get(0).columns().size())
+        return passes && value.columns().allMatch(read -> read.column() < node.inputs().get(0).columns().size())
                 ? define(node.inputs().get(0), value)
                 : List.of();
     }
@@ -265,12 +265,6 @@ final class EventTimes {
         return value instanceof Expression.Call call
                 ? 1 + call.arguments().stream().mapToInt(EventTimes::sizeOf).sum()
                 : 1;
-    }
-
-    private static boolean readsOnly(Expression value, int columns) {
-        return value instanceof Expression.Call call
-                ? call.arguments().stream().allMatch(argument -> readsOnly(argument, columns))
-                : !(value instanceof Expression.Reference read && read.column() >= columns);
     }
 
 }

@@ -24,6 +24,9 @@ public final class Explanation {
 
     private static final String INDENT = "  ";
 
+    private static final String ALL_PAIRS = "can be expensive: without an equality, each row meets every row of the other input";
+
+    private final UniqueKeys keys = new UniqueKeys(false);
     private final Changes changes;
     private final Set<Node> inLoops;
     private final Set<Node> growing = new HashSet<>();
@@ -80,7 +83,8 @@ public final class Explanation {
         if (node instanceof Node.Scan scan) {
             return scan.table().changing() ? "keeps these columns of each row" : null;
         } else if (node instanceof Join join) {
-            return join.lookup() ? "keeps the second input; " + bound(join.right()) : stateOfSides(join);
+            String state = join.lookup() ? "keeps the second input; " + bound(join.right()) : stateOfSides(join);
+            return comparesAllPairs(join) ? (state == null ? "" : state + "; ") + ALL_PAIRS : state;
         } else if (node instanceof Index index) {
             return index.stored() ? keeps("all rows, once for several joins", node) : "finds the rows that its input keeps";
         } else if (node instanceof Aggregate aggregate) {
@@ -120,6 +124,13 @@ public final class Explanation {
         boolean earlier = frames.stream().anyMatch(frame -> frame.end() == null || frame.unit() == Frame.Unit.MONTHS);
         String which = later && earlier ? "" : later ? "later " : "earlier ";
         return later || earlier ? "; can be expensive: a change may reach all " + which + "rows of its partition" : "";
+    }
+
+    /** An interval of time narrows the search as a key does, and an input with a single row makes few pairs. */
+    private boolean comparesAllPairs(Join join) {
+        return join.keys().isEmpty()
+                && join.interval() == null
+                && join.inputs().stream().noneMatch(input -> keys.keysOf(input).contains(List.of()));
     }
 
     private @Nullable String stateOfSides(Join join) {

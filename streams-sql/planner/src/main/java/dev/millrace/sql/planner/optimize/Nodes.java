@@ -51,7 +51,7 @@ public record Nodes(Variables variables) {
     private static final int DEPTH_MAX = 200;
 
     public Node of(Relation relation, List<Expression> values, List<String> names) {
-        Relation rewritten = new EarlyAggregation(variables).apply(FilterPushdown.push(relation, List.of()));
+        Relation rewritten = FilterPushdown.push(relation, List.of());
         Node root = atLeast(rewritten, values).project(values, names);
         List<Node> level = List.of(root);
         for (int depth = 0; !level.isEmpty(); depth++) {
