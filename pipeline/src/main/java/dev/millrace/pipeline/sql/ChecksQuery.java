@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.sql;
 
-import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.type.ValueType;
@@ -15,6 +14,7 @@ import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.translate.QueryPlans;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +54,8 @@ public final class ChecksQuery {
         Map<String, List<Table>> inputs = new LinkedHashMap<>();
         // Both are settings, which may have been edited apart.
         for (int i = 0; i < Math.min(names.size(), all.root().inputs().size() / 2); i++) {
-            inputs.put(title(names.get(i)), QueryPlans.tablesOf(all.root().inputs().get(2 * i + 1)));
+            inputs.put(
+                    title(names.get(i)), QueryPlans.tablesOf(all.root().inputs().get(2 * i + 1)));
         }
         return inputs;
     }

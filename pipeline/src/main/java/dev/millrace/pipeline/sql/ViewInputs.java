@@ -1,9 +1,9 @@
 package dev.millrace.pipeline.sql;
 
-import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.translate.QueryPlans;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

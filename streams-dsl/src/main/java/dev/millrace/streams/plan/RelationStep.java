@@ -55,7 +55,12 @@ public sealed interface RelationStep extends Step {
      *     upstream, under the name of the store that it does not open
      * @param holdsLoad whether an aggregate or an outer join sends its first results only when its task has read a first load
      */
-    record State(StoreSpec store, @Nullable Long graceMs, boolean inLocalTime, @Nullable PlanNode keeper, boolean holdsLoad) {
+    record State(
+            StoreSpec store,
+            @Nullable Long graceMs,
+            boolean inLocalTime,
+            @Nullable PlanNode keeper,
+            boolean holdsLoad) {
 
         public State withLocalTime(boolean local) {
             return new State(store, graceMs, local, keeper, holdsLoad);
@@ -74,7 +79,9 @@ public sealed interface RelationStep extends Step {
                     StoreSpec.of(name, Materialized.with(Serdes.ByteArray(), Serdes.ByteArray()), null)
                             .withLayout("relation"),
                     graceMs,
-                    false, null, false);
+                    false,
+                    null,
+                    false);
         }
     }
 
@@ -118,7 +125,8 @@ public sealed interface RelationStep extends Step {
      * @param holdsResults whether the end of the input must wait for the report of such rows
      * @param indexKeys the key's columns, if joins look rows up by them
      */
-    record Upsert(State state, @Nullable Integer width, boolean holdsResults, int @Nullable [] indexKeys) implements Stateful {
+    record Upsert(State state, @Nullable Integer width, boolean holdsResults, int @Nullable [] indexKeys)
+            implements Stateful {
         public Upsert(State state) {
             this(state, null, false, null);
         }
@@ -162,7 +170,9 @@ public sealed interface RelationStep extends Step {
             JoinInput right,
             boolean pairs,
             @Nullable Predicate<@Nullable Object[]> condition,
-            boolean tentative, @Nullable Source leftSource, @Nullable Source rightSource)
+            boolean tentative,
+            @Nullable Source leftSource,
+            @Nullable Source rightSource)
             implements Stateful {
         @Override
         public boolean holdsResults() {
@@ -237,7 +247,8 @@ public sealed interface RelationStep extends Step {
             List<AggregateCall> calls,
             boolean retracts,
             boolean merges,
-            boolean takesBatches, boolean keepsAllScales,
+            boolean takesBatches,
+            boolean keepsAllScales,
             @Nullable Deadline deadline)
             implements Stateful {
         @Override

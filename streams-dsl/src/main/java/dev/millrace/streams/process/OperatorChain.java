@@ -306,8 +306,9 @@ public final class OperatorChain implements TaskGraph {
     @Override
     public long changesAwaitingPosition() {
         return operators.values().stream()
-                .mapToLong(Operator::changesAwaitingPosition)
-                .sum() + (context.firstLoad().hasResultsLeft() ? 1 : 0);
+                        .mapToLong(Operator::changesAwaitingPosition)
+                        .sum()
+                + (context.firstLoad().hasResultsLeft() ? 1 : 0);
     }
 
     @Override
@@ -317,12 +318,17 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean hasDeferredWork() {
-        return isBackfilling() || context.firstLoad().hasResultsLeft() || numbers.hasPositive(CommittedLong.DEFERRED_TAG);
+        return isBackfilling()
+                || context.firstLoad().hasResultsLeft()
+                || numbers.hasPositive(CommittedLong.DEFERRED_TAG);
     }
 
     @Override
     public boolean commitRequested() {
-        return context.commitRequested || watermarks.isBehind() || isBackfilling() || context.firstLoad().hasResultsLeft();
+        return context.commitRequested
+                || watermarks.isBehind()
+                || isBackfilling()
+                || context.firstLoad().hasResultsLeft();
     }
 
     @Override

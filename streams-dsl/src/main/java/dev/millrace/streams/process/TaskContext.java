@@ -1,9 +1,9 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.operator.FirstLoad;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.FirstLoad;
 import dev.millrace.streams.operator.MemoryAccount;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Origin;

@@ -16,8 +16,7 @@ final class ManyJoin {
     private static final int WIDTH = 3;
     private static final int[] JOIN_VALUE = {0};
     private static final int[] BOTH_KEYS = {1, WIDTH + 1};
-    private static final JoinInput SIDE =
-            new JoinInput(WIDTH, JOIN_VALUE, JOIN_VALUE, JoinInput.Alone.NONE, null);
+    private static final JoinInput SIDE = new JoinInput(WIDTH, JOIN_VALUE, JOIN_VALUE, JoinInput.Alone.NONE, null);
 
     /** A table, and the value by which a row finds its partners. */
     record Input(TableStage<?, ?> table, KeyValueMapper<Object, Object, Object> on) {}
@@ -35,7 +34,8 @@ final class ManyJoin {
         StoreSpec rightForm = form(name + "-right", right.table);
         Relation pairs = Relation.of(
                 name + "-join",
-                new RelationStep.Join(RelationStep.State.named(name + "-sides", null), SIDE, SIDE, true, null, false, null, null),
+                new RelationStep.Join(
+                        RelationStep.State.named(name + "-sides", null), SIDE, SIDE, true, null, false, null, null),
                 List.of(rows(left, leftForm), rows(right, rightForm)));
         Relation records = Relation.exchange(name, List.of(pairs), BOTH_KEYS, null, false)
                 .get(0)

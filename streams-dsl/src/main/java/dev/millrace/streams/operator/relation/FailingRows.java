@@ -62,7 +62,8 @@ final class FailingRows {
         if (entry.row == null && copies <= 0) {
             return;
         }
-        @Nullable Object[] value = entry.row == null
+        @Nullable
+        Object[] value = entry.row == null
                 ? new Object[] {copies, context.wallClockMs(), toParts(context.inputRecord())}
                 : new Object[] {copies, entry.row[1], entry.row[2]};
         store.put(key, copies <= 0 ? null : StoredRows.toBytes(value), context.wallClockMs());

@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator.relation;
 
-import java.util.List;
-import java.util.BitSet;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.relation.store.HeapSizes;
@@ -12,6 +10,8 @@ import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one group, or of a part of it. It is stored as a row: the number of its rows, a count and a value for each call, and the grouped columns. */

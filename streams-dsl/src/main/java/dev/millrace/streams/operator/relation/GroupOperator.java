@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.state.table.Cursor;
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.binary.BinaryOutput;
@@ -17,6 +15,7 @@ import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.Cursor;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayDeque;
@@ -24,13 +23,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates groups. A changed group sends one result for each commit, or with a deadline a single one. A call keeps its values in a bag
- * only if it needs all or distinct ones, or the next extreme after a removal.
+ * only if it needs all or distinct ones, or the next extreme after a removal. The groups of a first load are {@linkplain HeldKeys held} until it is read.
  */
 final class GroupOperator extends IndexedOperator {
 
@@ -128,7 +128,8 @@ final class GroupOperator extends IndexedOperator {
     }
 
     private boolean hasScales(Group group, int at) {
-        return calls[at].keepsScales(step.retracts()) && (step.keepsAllScales() || calls[at].distinct() || group.isMixed(at));
+        return calls[at].keepsScales(step.retracts())
+                && (step.keepsAllScales() || calls[at].distinct() || group.isMixed(at));
     }
 
     private void addScale(Group group, int at, long deadlineMs, Object value, long weight) {
@@ -180,8 +181,15 @@ final class GroupOperator extends IndexedOperator {
 
     @Override
     boolean sendHeld(BooleanSupplier timeIsUp) {
-        return held.release(this::keys, entry -> {
-                    replace(null, result(store.entry(Member.concat(prefix, entry.key()), _ -> entry.value(), reader), RowStore.NO_DEADLINE), 0);
+        return held.release(
+                this::keys,
+                entry -> {
+                    replace(
+                            null,
+                            result(
+                                    store.entry(Member.concat(prefix, entry.key()), _ -> entry.value(), reader),
+                                    RowStore.NO_DEADLINE),
+                            0);
                     onChangeSent();
                 },
                 timeIsUp);

@@ -73,7 +73,11 @@ final class HeldKeys {
         if (from == null || !load.maySend(context.stepping())) {
             return true;
         }
-        boolean isDone = isNew || sendSome(keys, sender, () -> timeIsUp.getAsBoolean() || context.memory().isFull());
+        boolean isDone = isNew
+                || sendSome(
+                        keys,
+                        sender,
+                        () -> timeIsUp.getAsBoolean() || context.memory().isFull());
         save(isDone ? null : from);
         return isDone || load.onPause(context.wallClockMs()) || context.memory().isFull();
     }

@@ -1,12 +1,12 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.operator.relation.store.RowBag;
 import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;
+import dev.millrace.streams.state.table.Cursor;
 import java.util.function.Predicate;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;

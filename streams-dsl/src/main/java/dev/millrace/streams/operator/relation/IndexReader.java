@@ -1,9 +1,9 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.Cursor;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,8 +32,7 @@ final class IndexReader {
      * @param mapper repeats the steps between the index and the join; it returns null for a row that they drop
      * @param keys in the side's rows
      */
-    IndexReader(
-            IndexedOperator index, Function<@Nullable Object[], @Nullable Object @Nullable []> mapper, int[] keys) {
+    IndexReader(IndexedOperator index, Function<@Nullable Object[], @Nullable Object @Nullable []> mapper, int[] keys) {
         this.index = index;
         this.mapper = mapper;
         this.keys = keys;
@@ -52,8 +51,8 @@ final class IndexReader {
         }
     }
 
-    /** Passes the rows of a key to a visitor, until it returns false. */
-    void scan(byte[] key, Predicate<Member> visitor) {
+    /** Passes the rows of a key to a visitor, until it returns false. Returns whether it has seen all. */
+    boolean scan(byte[] key, Predicate<Member> visitor) {
         Member gone = receivedFor(removed, key);
         long[] copiesToSkip = {gone == null ? 0 : gone.copies};
         boolean goesOn = index.scan(key, stored -> {
@@ -68,16 +67,12 @@ final class IndexReader {
             return skipped == stored.copies || visitor.test(Member.detached(own, stored.copies - skipped));
         });
         Member newest = receivedFor(added, key);
-        if (goesOn && newest != null) {
-            visitor.test(newest);
-        }
+        return goesOn && (newest == null || visitor.test(newest));
     }
 
     /** Returns a row that the side has received, if the index does not show its change yet, and if it has the key. */
     private @Nullable Member receivedFor(@Nullable Member received, byte[] key) {
-        return version == index.version()
-                        && received != null
-                        && Arrays.equals(SortKeys.of(received.row(), keys), key)
+        return version == index.version() && received != null && Arrays.equals(SortKeys.of(received.row(), keys), key)
                 ? received
                 : null;
     }

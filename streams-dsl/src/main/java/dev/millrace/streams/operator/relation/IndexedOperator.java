@@ -1,12 +1,11 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.state.table.Cursor;
-import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.plan.RelationStep;
+import dev.millrace.streams.record.stored.SortKeys;
+import dev.millrace.streams.state.table.Cursor;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** An operator whose store has its results by a key. Joins look rows up there through an {@link IndexReader}, and store no copy of them. */
 abstract class IndexedOperator extends StatefulOperator {

@@ -1,8 +1,5 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.record.stored.SortKeys;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.Operator;
@@ -16,13 +13,16 @@ import dev.millrace.streams.plan.relation.JoinInput.Alone;
 import dev.millrace.streams.plan.relation.RowTimes;
 import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.UnfitValueException;
+import dev.millrace.streams.record.stored.SortKeys;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Joins many rows to many. Each side keeps its rows by key, and with an interval also by segment of time. Without a condition, a row's
  * partners are all rows of the other side's bag. With one, a side that has results of its own stores their number with each row.
- * A side whose rows an operator upstream has by the keys stores none, and reads them there.
+ * A side whose rows an operator upstream has by the keys stores none, and reads them there. An outer join {@linkplain HeldKeys holds} the keys of a first load until it is read.
  */
 final class JoinOperator extends StatefulOperator {
 
@@ -87,7 +87,9 @@ final class JoinOperator extends StatefulOperator {
             this.input = input;
             this.isLeft = isLeft;
             RelationStep.Source source = isLeft ? step.leftSource() : step.rightSource();
-            this.index = source == null ? null : new IndexReader((IndexedOperator) setup.operator(source.node()), source.mapper(), input.keys());
+            this.index = source == null
+                    ? null
+                    : new IndexReader((IndexedOperator) setup.operator(source.node()), source.mapper(), input.keys());
             this.segmentMs = Math.max(SEGMENT_MS_MIN, interval == null ? 0 : interval.toMs() - interval.fromMs());
         }
 
@@ -125,7 +127,10 @@ final class JoinOperator extends StatefulOperator {
             };
             IndexReader shared = index;
             return shared == null
-                    ? held.release(from -> store.scanEntries(prefix, from), entry -> RowBag.read(store, prefix, entry).scan(sender), timeIsUp)
+                    ? held.release(
+                            from -> store.scanEntries(prefix, from),
+                            entry -> RowBag.read(store, prefix, entry).scan(sender),
+                            timeIsUp)
                     : held.release(shared::keys, entry -> shared.scan(entry.key(), sender), timeIsUp);
         }
 
@@ -139,7 +144,9 @@ final class JoinOperator extends StatefulOperator {
         private boolean join(@Nullable Object[] row, long weight, long timestampMs) {
             if (index != null) {
                 // The number matters only if it is 0 before or after the change.
-                long ownRows = other().input.alone() == Alone.NONE ? 0 : index.count(SortKeys.of(row, input.keys()), Math.abs(weight));
+                long ownRows = other().input.alone() == Alone.NONE
+                        ? 0
+                        : index.count(SortKeys.of(row, input.keys()), Math.abs(weight));
                 meet(0, ownRows, row, weight, timestampMs);
                 index.onReceived(row, weight);
                 return true;
@@ -179,7 +186,9 @@ final class JoinOperator extends StatefulOperator {
             RowBag candidates = shared == null ? other.bag(segment, row, input.keys()) : null;
             boolean turnsOthers = other.input.alone() != Alone.NONE && (ownRows == 0 || ownRows + weight == 0);
             if (step.condition() == null && !step.pairs() && !turnsOthers) {
-                partners = shared == null ? requireNonNull(candidates).size() : shared.count(SortKeys.of(row, input.keys()), 0);
+                partners = shared == null
+                        ? requireNonNull(candidates).size()
+                        : shared.count(SortKeys.of(row, input.keys()), 0);
                 return;
             }
             Predicate<Member> visitor = partner -> {

@@ -1,7 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.operator.relation.store.RowBag;
 import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.RelationStep;

@@ -9,7 +9,6 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.relation.store.HeapSizes;
-import dev.millrace.streams.operator.relation.store.RowStore;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;
@@ -63,12 +62,7 @@ final class ResultOperator extends RelationOperator {
                 ? setup.committedLong("begun")
                 : new CommittedLong(1);
         PlanNode keeper = step.keeper();
-        this.stored = keeper == null
-                ? null
-                : new StoredChanges(
-                        StatefulOperator.storeOf(keeper, setup),
-                        name,
-                        context);
+        this.stored = keeper == null ? null : new StoredChanges(StatefulOperator.storeOf(keeper, setup), name, context);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.RowStore;
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.StoreSpec;
 import java.time.Duration;
@@ -53,7 +53,8 @@ abstract class StatefulOperator extends RelationOperator {
         super(setup);
         StoreSpec spec = step.state().store();
         PlanNode keeper = step.state().keeper();
-        this.store = keeper == null ? setup.openStore(spec, opened -> new RowStore(opened, memory)) : storeOf(keeper, setup);
+        this.store =
+                keeper == null ? setup.openStore(spec, opened -> new RowStore(opened, memory)) : storeOf(keeper, setup);
         this.guestPrefix = keeper == null ? null : store.guestKey(RowStore.Guest.FAILING_ROWS, spec.name());
         this.held = new HeldKeys(store, step.state().holdsLoad() ? spec.name() : null, context);
         this.expires = step.expires();
@@ -97,7 +98,9 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public final long spillableBytes(boolean maySend) {
-        return guestPrefix != null ? 0 : super.spillableBytes(maySend) + store.spillableBytes(!isEmitting() && (maySend || !keepsEntries()));
+        return guestPrefix != null
+                ? 0
+                : super.spillableBytes(maySend) + store.spillableBytes(!isEmitting() && (maySend || !keepsEntries()));
     }
 
     @Override
@@ -178,7 +181,8 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public final boolean flush(BooleanSupplier timeIsUp) {
-        if (!(streamTime == null ? sendPending(timeIsUp) : onWatermark(streamTime.timeMs(), timeIsUp)) || !sendHeld(timeIsUp)) {
+        if (!(streamTime == null ? sendPending(timeIsUp) : onWatermark(streamTime.timeMs(), timeIsUp))
+                || !sendHeld(timeIsUp)) {
             return false;
         }
         if (failingRows != null) {

@@ -1,28 +1,25 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.state.table.MergedCursor;
-import dev.millrace.streams.state.table.ByteRow;
-import dev.millrace.streams.state.table.Cursor;
-import dev.millrace.streams.record.stored.StoredRows;
-import dev.millrace.streams.operator.relation.store.RowStore;
-import dev.millrace.streams.operator.relation.store.RowBag;
-import dev.millrace.streams.operator.relation.store.Member;
-import dev.millrace.streams.record.stored.SortKeys;
-import dev.millrace.streams.plan.relation.Rows;
-import org.apache.kafka.common.utils.Bytes;
-import java.util.function.Predicate;
-import java.util.UUID;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.relation.store.Member;
+import dev.millrace.streams.operator.relation.store.RowBag;
 import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.record.UnfitValueException;
+import dev.millrace.streams.record.stored.SortKeys;
+import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.ByteRow;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.MergedCursor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +33,6 @@ final class UpsertOperator extends IndexedOperator {
     // The parts of the store behind that of the unreadable records.
     private static final int STRAYS = 1;
     private static final int HAS_STRAYS = 2;
-
 
     /** The beginning of each record key, which {@link ReadOperator} makes of a list of values. */
     private static final byte[] RECORDS = Arrays.copyOf(SortKeys.asList(Bytes.EMPTY), 1);
@@ -85,7 +81,9 @@ final class UpsertOperator extends IndexedOperator {
     @Override
     boolean scan(byte[] key, Predicate<Member> visitor) {
         byte[] recordKey = SortKeys.asList(key);
-        @Nullable Object[] row = Arrays.equals(recordKey, changingKey) ? changingRow : store.peek(recordKey, StoreEntry.Plain::new).row;
+        @Nullable
+        Object[] row =
+                Arrays.equals(recordKey, changingKey) ? changingRow : store.peek(recordKey, StoreEntry.Plain::new).row;
         boolean hasKey = row != null && row.length <= width && !(hasStrays() && isStray(recordKey, row));
         return (!hasKey || visitor.test(Member.detached(requireNonNull(row), 1)))
                 && (!hasStrays() || strays(key).scan(visitor));

@@ -38,13 +38,22 @@ final class RandomProjects {
         String from = pick(readable);
         return switch (random.nextInt(11)) {
             case 0 -> "SELECT id, part, coalesce(big, 0) + 1 AS big, upper(s) AS s FROM " + from;
-            case 1 -> "SELECT id, part, big, s FROM %s WHERE %s".formatted(from, pick(List.of("big > 0", "part = 0", "s IS NOT NULL")));
-            case 2 -> "SELECT id, count(*) % 2 AS part, sum(big)::bigint AS big, min(s) AS s FROM " + from + " GROUP BY id";
+            case 1 ->
+                "SELECT id, part, big, s FROM %s WHERE %s"
+                        .formatted(from, pick(List.of("big > 0", "part = 0", "s IS NOT NULL")));
+            case 2 ->
+                "SELECT id, count(*) % 2 AS part, sum(big)::bigint AS big, min(s) AS s FROM " + from + " GROUP BY id";
             case 3 -> "SELECT id, part, count(*) AS big, max(s) AS s FROM %s GROUP BY id, part".formatted(from);
             case 5, 6 -> {
                 String groups = pick(List.of("b.id, a.part", "a.big, b.part", "a.id + b.id, b.part", "0::int, 1::int"));
                 yield "SELECT * FROM (SELECT %s, %s::bigint, min(a.s) FROM %s a JOIN %s b ON %s GROUP BY %s) x (id, part, big, s)"
-                        .formatted(groups, pick(List.of("count(*)", "sum(a.big)", "count(a.s) FILTER (WHERE a.part = 0)")), from, pick(readable), condition(), groups.startsWith("0") ? "()" : groups);
+                        .formatted(
+                                groups,
+                                pick(List.of("count(*)", "sum(a.big)", "count(a.s) FILTER (WHERE a.part = 0)")),
+                                from,
+                                pick(readable),
+                                condition(),
+                                groups.startsWith("0") ? "()" : groups);
             }
             case 4 ->
                 "SELECT id, part, big, s FROM %s a WHERE %s EXISTS (SELECT FROM %s b WHERE %s)"
@@ -52,7 +61,9 @@ final class RandomProjects {
             default ->
                 "SELECT %s FROM %s a %s JOIN %s b ON %s"
                         .formatted(
-                                Stream.of("id", "part", "big", "s").map(column -> pick(List.of("a.", "a.", "b.")) + column).collect(joining(", ")),
+                                Stream.of("id", "part", "big", "s")
+                                        .map(column -> pick(List.of("a.", "a.", "b.")) + column)
+                                        .collect(joining(", ")),
                                 from,
                                 pick(List.of("", "", "LEFT", "LEFT", "RIGHT", "FULL")),
                                 pick(readable),
@@ -63,7 +74,9 @@ final class RandomProjects {
     private String condition() {
         String keys = random.nextInt(4) == 0
                 ? "a.big = b.id"
-                : Stream.of(pick(KEYS).split(", ")).map(key -> "a.%s = b.%1$s".formatted(key)).collect(joining(" AND "));
+                : Stream.of(pick(KEYS).split(", "))
+                        .map(key -> "a.%s = b.%1$s".formatted(key))
+                        .collect(joining(" AND "));
         return keys + (random.nextInt(5) == 0 ? " AND a.part <= b.part" : "");
     }
 

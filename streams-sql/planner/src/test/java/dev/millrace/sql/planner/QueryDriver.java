@@ -1,16 +1,13 @@
 package dev.millrace.sql.planner;
 
-import org.junit.platform.commons.support.ReflectionSupport;
-import org.assertj.core.util.introspection.FieldSupport;
-import java.util.stream.Stream;
-import dev.millrace.streams.process.TaskGraph;
-import dev.millrace.streams.operator.Stepping;
 import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.topic.RowFormat;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.operator.Stepping;
+import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.testing.TestInputTopic;
 import dev.millrace.streams.testing.TestOutputTopic;
@@ -21,9 +18,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
+import org.assertj.core.util.introspection.FieldSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs a plan without a broker, and keeps its results as a sink would. */
 public final class QueryDriver implements AutoCloseable {

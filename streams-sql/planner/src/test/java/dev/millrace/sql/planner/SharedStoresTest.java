@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.PlanJson;
-import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.translate.Explanation;
@@ -53,7 +52,8 @@ class SharedStoresTest {
 
     @Test
     void each_view_still_knows_its_own_columns_of_a_table() {
-        QueryPlan plan = TABLES.plan("CREATE VIEW a AS SELECT id, note FROM orders; CREATE VIEW b AS SELECT id, cents FROM orders");
+        QueryPlan plan = TABLES.plan(
+                "CREATE VIEW a AS SELECT id, note FROM orders; CREATE VIEW b AS SELECT id, cents FROM orders");
 
         assertThat(QueryPlans.tablesOf(plan.views().getLast().root()).getFirst().columns())
                 .extracting(Column::name)
@@ -81,16 +81,15 @@ class SharedStoresTest {
     }
 
     private static String totals(int count) {
-        return IntStream.range(0, count)
-                .mapToObj(at -> """
+        return IntStream.range(0, count).mapToObj(at -> """
                         CREATE VIEW v%d AS SELECT c.country, count(*) FILTER (WHERE o.cents > %1$d)
-                        FROM orders o JOIN customers c ON c.id = o.customer GROUP BY c.country;""".formatted(at))
-                .collect(Collectors.joining());
+                        FROM orders o JOIN customers c ON c.id = o.customer GROUP BY c.country;""".formatted(at)).collect(Collectors.joining());
     }
 
     @Test
     void a_single_aggregate_goes_before_its_join_which_then_stores_nothing() {
-        assertThat(stores(TABLES.plan(totals(1)))).containsExactlyInAnyOrder("table-1", "table-2", "groups-1", "groups-2");
+        assertThat(stores(TABLES.plan(totals(1))))
+                .containsExactlyInAnyOrder("table-1", "table-2", "groups-1", "groups-2");
     }
 
     @Test
@@ -103,9 +102,12 @@ class SharedStoresTest {
 
     @Test
     void only_a_join_without_a_key_is_marked_as_expensive() {
-        assertThat(Explanation.of(TABLES.plan("SELECT o.id FROM orders o JOIN visits v ON o.note LIKE v.page"))).contains("expensive");
-        assertThat(Explanation.of(TABLES.plan("SELECT o.id FROM orders o JOIN visits v ON o.note = v.page"))).doesNotContain("expensive");
-        assertThat(Explanation.of(TABLES.plan("SELECT id FROM orders WHERE cents > (SELECT avg(cents) FROM orders)"))).doesNotContain("expensive");
+        assertThat(Explanation.of(TABLES.plan("SELECT o.id FROM orders o JOIN visits v ON o.note LIKE v.page")))
+                .contains("expensive");
+        assertThat(Explanation.of(TABLES.plan("SELECT o.id FROM orders o JOIN visits v ON o.note = v.page")))
+                .doesNotContain("expensive");
+        assertThat(Explanation.of(TABLES.plan("SELECT id FROM orders WHERE cents > (SELECT avg(cents) FROM orders)")))
+                .doesNotContain("expensive");
     }
 
     @Test
@@ -120,7 +122,9 @@ class SharedStoresTest {
             query.put("orders", 1L, Map.of("id", 1L, "customer", 7L, "cents", 0L));
             query.commit();
 
-            assertThat(query.hasFailingRows()).as("a row without a sum, or with a sum of 0").isFalse();
+            assertThat(query.hasFailingRows())
+                    .as("a row without a sum, or with a sum of 0")
+                    .isFalse();
             query.put("orders", 2L, Map.of("id", 2L, "customer", 7L, "cents", 50L));
             query.endLoad();
 
@@ -143,7 +147,10 @@ class SharedStoresTest {
             long rounds = 0;
             do {
                 query.crash();
-                query.put("orders", 1000 + rounds, Map.of("id", 1000 + rounds, "customer", rounds * 499 % 1000, "cents", 1L));
+                query.put(
+                        "orders",
+                        1000 + rounds,
+                        Map.of("id", 1000 + rounds, "customer", rounds * 499 % 1000, "cents", 1L));
                 query.onLoadRead();
                 query.commit();
                 rounds++;
@@ -153,7 +160,10 @@ class SharedStoresTest {
             List<List<Object>> rows = query.rows(Tables.RESULT);
             assertThat(rounds).isGreaterThan(2);
             assertThat(rows).hasSize(1000);
-            assertThat(rows.stream().mapToLong(row -> row.get(1) instanceof Long cents ? cents : 0).sum()).isEqualTo(1000 + rounds);
+            assertThat(rows.stream()
+                            .mapToLong(row -> row.get(1) instanceof Long cents ? cents : 0)
+                            .sum())
+                    .isEqualTo(1000 + rounds);
         }
     }
 
@@ -186,7 +196,8 @@ class SharedStoresTest {
             query.put("orders", 2L, Map.of("id", 2L, "customer", 100L));
             query.commit();
 
-            assertThat(query.rows(Tables.RESULT)).containsExactlyInAnyOrder(List.of(1L, "Ada"), Arrays.asList(2L, null));
+            assertThat(query.rows(Tables.RESULT))
+                    .containsExactlyInAnyOrder(List.of(1L, "Ada"), Arrays.asList(2L, null));
         }
     }
 
@@ -196,8 +207,7 @@ class SharedStoresTest {
                 + IntStream.range(0, 40)
                         .mapToObj(at -> """
                                 CREATE VIEW step%d AS SELECT a.id, greatest(a.cents, b.cents) AS cents
-                                FROM step%2$d a JOIN (SELECT id, max(cents) AS cents FROM step%2$d GROUP BY id) b USING (id);"""
-                                .formatted(at + 1, at))
+                                FROM step%2$d a JOIN (SELECT id, max(cents) AS cents FROM step%2$d GROUP BY id) b USING (id);""".formatted(at + 1, at))
                         .collect(Collectors.joining())
                 + "CREATE VIEW top AS TABLE step40";
         QueryPlan plan = TABLES.plan(views);

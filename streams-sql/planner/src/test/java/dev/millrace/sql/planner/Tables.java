@@ -1,12 +1,12 @@
 package dev.millrace.sql.planner;
 
-import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.PlanJson;
+import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.plan.Table;
@@ -67,7 +67,10 @@ public final class Tables implements Catalog {
 
     /** Returns the plan as a job gets it, which is from its stored form. */
     public QueryPlan plan(String sql, Long graceMs, int partitions) {
-        List<Query> outputs = new CalcitePlanner().plan(sql, RESULT, this).stream().filter(view -> !view.name().startsWith(STEP)).toList();
+        List<Query> outputs = new CalcitePlanner()
+                .plan(sql, RESULT, this).stream()
+                        .filter(view -> !view.name().startsWith(STEP))
+                        .toList();
         return PlanJson.read(PlanJson.write(QueryPlans.of(outputs, name -> name, graceMs, partitions)));
     }
 }

@@ -1,5 +1,8 @@
 package dev.millrace.sql.optimize;
 
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.Evaluators;
+import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -19,9 +22,6 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import dev.millrace.rows.type.ValueType;
-import dev.millrace.sql.expression.Evaluators;
-import dev.millrace.sql.expression.Functions;
 import org.jspecify.annotations.Nullable;
 
 /** Aggregates one side of a join before the join, which then stores a row for each key instead of all rows. */
@@ -58,7 +58,9 @@ final class EarlyAggregation {
     }
 
     static List<Node> apply(List<Node> roots, Function<Node, List<List<Integer>>> uniqueKeys) {
-        return roots.stream().map(new EarlyAggregation(roots, uniqueKeys)::replace).toList();
+        return roots.stream()
+                .map(new EarlyAggregation(roots, uniqueKeys)::replace)
+                .toList();
     }
 
     /** Works from the top, since an early aggregate may itself go before a further join. */
@@ -66,7 +68,8 @@ final class EarlyAggregation {
         Node known = replacements.get(node);
         if (known == null) {
             Node split = node instanceof Aggregate aggregate ? split(aggregate) : node;
-            known = Rewiring.on(split, split.inputs().stream().map(this::replace).toList());
+            known = Rewiring.on(
+                    split, split.inputs().stream().map(this::replace).toList());
             replacements.put(node, known);
         }
         return known;
@@ -76,13 +79,16 @@ final class EarlyAggregation {
         Node below = aggregate.input();
         List<Expression> values = Selection.columnsOf(below);
         for (int level = 0; level < PROJECTIONS_MAX && below instanceof Node.Project project; level++) {
-            values = values.stream().map(value -> value.replacing(read -> project.values().get(read.column()))).toList();
+            values = values.stream()
+                    .map(value -> value.replacing(read -> project.values().get(read.column())))
+                    .toList();
             below = project.input();
         }
         if (below instanceof Join join
                 && isPlain(join)
                 && aggregates.getOrDefault(join, 0) <= AGGREGATES_MAX
-                && aggregate.calls().stream().noneMatch(call -> call.distinct() || call.kind().needsAllValues())) {
+                && aggregate.calls().stream()
+                        .noneMatch(call -> call.distinct() || call.kind().needsAllValues())) {
             for (int input = 0; input < 2; input++) {
                 var split = new Split(aggregate, values, join, input);
                 if (split.savesRows() && !join.contains(EarlyAggregation::dependsOnTime)) {
@@ -94,11 +100,16 @@ final class EarlyAggregation {
     }
 
     private boolean isPlain(Join join) {
-        return join.kind() == Join.Kind.INNER && join.condition() == null && !join.keys().isEmpty() && !inLoops.contains(join);
+        return join.kind() == Join.Kind.INNER
+                && join.condition() == null
+                && !join.keys().isEmpty()
+                && !inLoops.contains(join);
     }
 
     private static boolean dependsOnTime(Node node) {
-        return node instanceof Window || node instanceof Session || (node instanceof Join join && (join.lookup() || join.interval() != null));
+        return node instanceof Window
+                || node instanceof Session
+                || (node instanceof Join join && (join.lookup() || join.interval() != null));
     }
 
     /** A group would merge 1.0 with 1.00, and 0 with -0, which later expressions can tell apart. */
@@ -150,7 +161,8 @@ final class EarlyAggregation {
         }
 
         private boolean isOwn(Reference read) {
-            return read.column() >= firstColumn && read.column() < firstColumn + side.columns().size();
+            return read.column() >= firstColumn
+                    && read.column() < firstColumn + side.columns().size();
         }
 
         private Stream<? extends Expression> earlyPartsOf(Expression group) {
@@ -158,7 +170,9 @@ final class EarlyAggregation {
         }
 
         boolean savesRows() {
-            List<Integer> grouped = groups.stream().map(group -> group instanceof Reference read ? read.column() - firstColumn : -1).toList();
+            List<Integer> grouped = groups.stream()
+                    .map(group -> group instanceof Reference read ? read.column() - firstColumn : -1)
+                    .toList();
             return measured.stream().allMatch(this::isEarly)
                     && groups.stream().map(Expression::type).allMatch(EarlyAggregation::isGroupable)
                     && uniqueKeys.apply(side).stream().noneMatch(grouped::containsAll);
@@ -177,29 +191,54 @@ final class EarlyAggregation {
                 totals.add(new Aggregate.Call(kind, late.size() - 1, false, null, call.result(), null));
             }
             List<String> names = aggregate.columns().stream().map(Column::name).toList();
-            var total = new Aggregate(new Node.Project(joined, late, names), Selection.upTo(aggregate.groups().size()), totals);
+            var total = new Aggregate(
+                    new Node.Project(joined, late, names),
+                    Selection.upTo(aggregate.groups().size()),
+                    totals);
             return aggregate.groups().isEmpty() ? new Node.Project(total, withZeroCounts(total), names) : total;
         }
 
         private Aggregate early() {
-            List<Expression> read = Stream.concat(groups.stream(), measured.stream()).distinct().toList();
-            Function<@Nullable Integer, @Nullable Integer> place = column -> column == null ? null : read.indexOf(values.get(column));
+            List<Expression> read =
+                    Stream.concat(groups.stream(), measured.stream()).distinct().toList();
+            Function<@Nullable Integer, @Nullable Integer> place =
+                    column -> column == null ? null : read.indexOf(values.get(column));
             List<Column> columns = join.columns();
             var rows = new Node.Project(
                     side,
-                    read.stream().map(value -> value.replacing(column -> new Reference(column.column() - firstColumn, column.type()))).toList(),
-                    read.stream().map(value -> value.columns().map(column -> columns.get(column.column()).name()).findFirst().orElse("value")).toList());
+                    read.stream()
+                            .map(value -> value.replacing(
+                                    column -> new Reference(column.column() - firstColumn, column.type())))
+                            .toList(),
+                    read.stream()
+                            .map(value -> value.columns()
+                                    .map(column -> columns.get(column.column()).name())
+                                    .findFirst()
+                                    .orElse("value"))
+                            .toList());
             return new Aggregate(
                     rows,
                     Selection.upTo(groups.size()),
-                    aggregate.calls().stream().map(call -> new Aggregate.Call(call.kind(), place.apply(call.argument()), false, place.apply(call.filter()), call.result(), null)).toList());
+                    aggregate.calls().stream()
+                            .map(call -> new Aggregate.Call(
+                                    call.kind(),
+                                    place.apply(call.argument()),
+                                    false,
+                                    place.apply(call.filter()),
+                                    call.result(),
+                                    null))
+                            .toList());
         }
 
         private Join joinWith(Aggregate early) {
-            List<Expression> own = Selection.columnsOf(join).subList(firstColumn, firstColumn + side.columns().size());
-            var replaced = new Selection(early, own.stream().map(groups::indexOf).toList());
+            List<Expression> own = Selection.columnsOf(join)
+                    .subList(firstColumn, firstColumn + side.columns().size());
+            var replaced =
+                    new Selection(early, own.stream().map(groups::indexOf).toList());
             Selection other = Selection.of(join.inputs().get(1 - input));
-            return (Join) Rewiring.onReplacements(join, input == 0 ? List.of(replaced, other) : List.of(other, replaced)).node();
+            return (Join)
+                    Rewiring.onReplacements(join, input == 0 ? List.of(replaced, other) : List.of(other, replaced))
+                            .node();
         }
 
         /** Returns a value in terms of the new join's columns. */
@@ -208,7 +247,8 @@ final class EarlyAggregation {
                 return columns.get(firstColumn + groups.indexOf(value));
             }
             int shift = input == 0 ? columns.size() - join.columns().size() : 0;
-            return value.replacing(read -> columns.get(isOwn(read) ? firstColumn + groups.indexOf(read) : read.column() + shift));
+            return value.replacing(
+                    read -> columns.get(isOwn(read) ? firstColumn + groups.indexOf(read) : read.column() + shift));
         }
 
         /** The sum of no counts is null, but the count of no rows is 0. */
@@ -217,7 +257,9 @@ final class EarlyAggregation {
             for (int at = 0; at < results.size(); at++) {
                 Expression result = results.get(at);
                 if (aggregate.calls().get(at).kind() == Aggregate.Kind.COUNT) {
-                    results.set(at, Functions.call("coalesce", List.of(result, new Expression.Literal("0", result.type()))));
+                    results.set(
+                            at,
+                            Functions.call("coalesce", List.of(result, new Expression.Literal("0", result.type()))));
                 }
             }
             return results;

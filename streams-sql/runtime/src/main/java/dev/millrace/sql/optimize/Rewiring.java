@@ -83,23 +83,28 @@ final class Rewiring {
 
     private Node copyUnary(Node.Unary node, Node input) {
         return switch (node) {
-            case Node.Filter(_, var condition) -> new Node.Filter(input, moved(condition));
-            case Node.Project(_, var values, var names) ->
+            case Node.Filter(var _, var condition) -> new Node.Filter(input, moved(condition));
+            case Node.Project(var _, var values, var names) ->
                 new Node.Project(input, values.stream().map(this::moved).toList(), names);
-            case Node.Unnest(_, var array, boolean outer) -> new Node.Unnest(input, moved(array), outer);
-            case Index(_, var keys, boolean stored) -> new Index(input, moved(keys), stored);
-            case Aggregate(_, var groups, var calls) ->
-                new Aggregate(input, moved(groups), calls.stream().map(this::moved).toList());
-            case Rank(_, var groups, var order, var kind, int first, int last, var column) ->
+            case Node.Unnest(var _, var array, boolean outer) -> new Node.Unnest(input, moved(array), outer);
+            case Index(var _, var keys, boolean stored) -> new Index(input, moved(keys), stored);
+            case Aggregate(var _, var groups, var calls) ->
+                new Aggregate(
+                        input, moved(groups), calls.stream().map(this::moved).toList());
+            case Rank(var _, var groups, var order, var kind, int first, int last, var column) ->
                 new Rank(input, moved(groups), movedOrder(order), kind, first, last, column);
-            case Over(_, var groups, var order, var calls) ->
-                new Over(input, moved(groups), movedOrder(order), calls.stream().map(this::moved).toList());
-            case Window(_, int time, long sizeMs, long slideMs, long offsetMs) ->
+            case Over(var _, var groups, var order, var calls) ->
+                new Over(
+                        input,
+                        moved(groups),
+                        movedOrder(order),
+                        calls.stream().map(this::moved).toList());
+            case Window(var _, int time, long sizeMs, long slideMs, long offsetMs) ->
                 new Window(input, places.applyAsInt(time), sizeMs, slideMs, offsetMs);
-            case Session(_, int time, var groups, long gapMs) ->
+            case Session(var _, int time, var groups, long gapMs) ->
                 new Session(input, places.applyAsInt(time), moved(groups), gapMs);
-            case Timed(_, var value, boolean compares, var name) -> new Timed(input, moved(value), compares, name);
-            case Recursion.Levels(_, var name, var id, boolean distinct) ->
+            case Timed(var _, var value, boolean compares, var name) -> new Timed(input, moved(value), compares, name);
+            case Recursion.Levels(var _, var name, var id, boolean distinct) ->
                 new Recursion.Levels(input, name, id, distinct);
         };
     }
@@ -114,25 +119,45 @@ final class Rewiring {
                 inputs.getLast(),
                 join.kind(),
                 join.keys().stream()
-                        .map(key -> new Join.Key(places.applyAsInt(key.left()), right.applyAsInt(key.right()), key.nullsMatch()))
+                        .map(key -> new Join.Key(
+                                places.applyAsInt(key.left()), right.applyAsInt(key.right()), key.nullsMatch()))
                         .toList(),
                 join.condition() == null ? null : moved(join.condition()),
                 interval == null
                         ? null
-                        : new Join.Interval(places.applyAsInt(interval.left()), right.applyAsInt(interval.right()), interval.fromMs(), interval.toMs()),
+                        : new Join.Interval(
+                                places.applyAsInt(interval.left()),
+                                right.applyAsInt(interval.right()),
+                                interval.fromMs(),
+                                interval.toMs()),
                 join.lookup());
     }
 
     private Aggregate.Call moved(Aggregate.Call call) {
-        return new Aggregate.Call(call.kind(), moved(call.argument()), call.distinct(), moved(call.filter()), call.result(), call.orderedSet());
+        return new Aggregate.Call(
+                call.kind(),
+                moved(call.argument()),
+                call.distinct(),
+                moved(call.filter()),
+                call.result(),
+                call.orderedSet());
     }
 
     private Over.Call moved(Over.Call call) {
-        return new Over.Call(call.kind(), moved(call.argument()), call.nth(), call.frame(), moved(call.startValue()), moved(call.endValue()), call.result());
+        return new Over.Call(
+                call.kind(),
+                moved(call.argument()),
+                call.nth(),
+                call.frame(),
+                moved(call.startValue()),
+                moved(call.endValue()),
+                call.result());
     }
 
     private List<Rank.Order> movedOrder(List<Rank.Order> order) {
-        return order.stream().map(by -> new Rank.Order(places.applyAsInt(by.column()), by.descending(), by.nullsFirst())).toList();
+        return order.stream()
+                .map(by -> new Rank.Order(places.applyAsInt(by.column()), by.descending(), by.nullsFirst()))
+                .toList();
     }
 
     private Expression moved(Expression value) {

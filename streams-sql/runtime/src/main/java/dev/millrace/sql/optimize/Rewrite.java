@@ -1,11 +1,12 @@
 package dev.millrace.sql.optimize;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.sql.plan.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import static java.util.Objects.requireNonNull;
 
 /** Replaces all nodes of a plan, from the tables upwards. Equal replacements become one object, which makes them quick to compare. */
 final class Rewrite {
@@ -23,10 +24,14 @@ final class Rewrite {
     static List<Node> of(List<Node> roots, BiFunction<Node, List<Selection>, Selection> rule) {
         var rewrite = new Rewrite();
         for (Node node : Node.inOrder(roots)) {
-            Selection next = rule.apply(node, node.inputs().stream().map(rewrite::replacementOf).toList());
+            Selection next = rule.apply(
+                    node, node.inputs().stream().map(rewrite::replacementOf).toList());
             rewrite.replacements.put(node, new Selection(rewrite.once(next.node()), next.places()));
         }
-        return roots.stream().map(root -> rewrite.once(rewrite.replacementOf(root).whole(root).node())).toList();
+        return roots.stream()
+                .map(root ->
+                        rewrite.once(rewrite.replacementOf(root).whole(root).node()))
+                .toList();
     }
 
     private Selection replacementOf(Node node) {

@@ -22,18 +22,25 @@ record Selection(Node node, List<Integer> places) {
 
     /** Returns the replacement of a node by one that has only some of its columns. */
     static Selection keeping(List<Integer> kept, Node former, Node node) {
-        return new Selection(node, upTo(former.columns().size()).stream().map(kept::indexOf).toList());
+        return new Selection(
+                node, upTo(former.columns().size()).stream().map(kept::indexOf).toList());
     }
 
     static List<Expression> columnsOf(Node node) {
         List<Column> columns = node.columns();
-        return IntStream.range(0, columns.size()).<Expression>mapToObj(at -> new Expression.Reference(at, columns.get(at).type())).toList();
+        return IntStream.range(0, columns.size())
+                .<Expression>mapToObj(
+                        at -> new Expression.Reference(at, columns.get(at).type()))
+                .toList();
     }
 
     /** Returns a node with some columns of another one. */
     static Node.Project projection(Node input, List<Integer> kept) {
         List<Column> columns = input.columns();
-        return new Node.Project(input, kept.stream().map(columnsOf(input)::get).toList(), kept.stream().map(at -> columns.get(at).name()).toList());
+        return new Node.Project(
+                input,
+                kept.stream().map(columnsOf(input)::get).toList(),
+                kept.stream().map(at -> columns.get(at).name()).toList());
     }
 
     static List<Integer> upTo(int end) {
@@ -42,7 +49,11 @@ record Selection(Node node, List<Integer> places) {
 
     /** Returns the replacement of the former node, given that of this one. */
     Selection then(Selection next) {
-        return new Selection(next.node, places.stream().map(place -> place == DROPPED ? DROPPED : next.places.get(place)).toList());
+        return new Selection(
+                next.node,
+                places.stream()
+                        .map(place -> place == DROPPED ? DROPPED : next.places.get(place))
+                        .toList());
     }
 
     /** Returns a replacement with exactly some columns of the former node, in the given order. */
@@ -51,7 +62,10 @@ record Selection(Node node, List<Integer> places) {
         List<Column> formerColumns = former.columns();
         Node exact = read.equals(upTo(node.columns().size()))
                 ? node
-                : new Node.Project(node, read.stream().map(columnsOf(node)::get).toList(), kept.stream().map(at -> formerColumns.get(at).name()).toList());
+                : new Node.Project(
+                        node,
+                        read.stream().map(columnsOf(node)::get).toList(),
+                        kept.stream().map(at -> formerColumns.get(at).name()).toList());
         return keeping(kept, former, exact);
     }
 

@@ -72,14 +72,22 @@ final class SharedIndexes {
             return insert(filtered, false, side, replacement);
         }
         Keyed origin = originOf(join, input, false);
-        return !matchesNulls(join) && readers.getOrDefault(origin, 0) > 1 ? insert(origin, true, side, replacement) : replacement;
+        return !matchesNulls(join) && readers.getOrDefault(origin, 0) > 1
+                ? insert(origin, true, side, replacement)
+                : replacement;
     }
 
     /** Goes down a side and its replacement together, and puts an index above the given rows. */
     private static Node insert(Keyed place, boolean stored, Node side, Node replacement) {
         return side.equals(place.rows)
                 ? new Index(replacement, place.keys, stored)
-                : Rewiring.on(replacement, List.of(insert(place, stored, side.inputs().getFirst(), replacement.inputs().getFirst())));
+                : Rewiring.on(
+                        replacement,
+                        List.of(insert(
+                                place,
+                                stored,
+                                side.inputs().getFirst(),
+                                replacement.inputs().getFirst())));
     }
 
     /** With a condition, a side that is a result by itself stores the number of partners with each row. */
@@ -97,10 +105,15 @@ final class SharedIndexes {
 
     private boolean isStoredByKey(Keyed origin) {
         if (origin.rows instanceof Node.Scan(var table)) {
-            List<String> names = origin.keys.stream().map(table.columns()::get).map(Column::name).toList();
+            List<String> names = origin.keys.stream()
+                    .map(table.columns()::get)
+                    .map(Column::name)
+                    .toList();
             return isOneTask && table.changing() && !names.isEmpty() && names.equals(table.key());
         }
-        return origin.rows instanceof Aggregate aggregate && !origin.keys.isEmpty() && origin.keys.equals(Selection.upTo(aggregate.groups().size()));
+        return origin.rows instanceof Aggregate aggregate
+                && !origin.keys.isEmpty()
+                && origin.keys.equals(Selection.upTo(aggregate.groups().size()));
     }
 
     /** Follows the key of one side down through the projections that pass it on, and maybe through filters. */
@@ -115,8 +128,11 @@ final class SharedIndexes {
     private static @Nullable Keyed inInput(Keyed keyed, boolean passesFilters) {
         if (keyed.rows instanceof Node.Filter(Node input, Expression condition)) {
             return passesFilters && !condition.callsUserCode() ? new Keyed(input, keyed.keys) : null;
-        } else if (keyed.rows instanceof Node.Project(Node input, var values, _) && values.stream().noneMatch(Expression::callsUserCode)) {
-            List<Integer> keys = keyed.keys.stream().map(key -> values.get(key) instanceof Expression.Reference(int column, _) ? column : -1).toList();
+        } else if (keyed.rows instanceof Node.Project(Node input, var values, var _)
+                && values.stream().noneMatch(Expression::callsUserCode)) {
+            List<Integer> keys = keyed.keys.stream()
+                    .map(key -> values.get(key) instanceof Expression.Reference(int column, var _) ? column : -1)
+                    .toList();
             return keys.contains(-1) ? null : new Keyed(input, keys);
         }
         return null;

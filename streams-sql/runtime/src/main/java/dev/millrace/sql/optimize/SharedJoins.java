@@ -1,5 +1,7 @@
 package dev.millrace.sql.optimize;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Makes one join of those that differ only in their columns. Each view was planned with the columns that it needs. Here joins and filters get
@@ -23,19 +24,31 @@ final class SharedJoins {
     private SharedJoins() {}
 
     static List<Node> merge(List<Node> roots) {
-        Map<String, Table> tables = QueryPlan.tablesBelow(roots).stream().collect(Collectors.toMap(Table::topic, table -> table));
+        Map<String, Table> tables =
+                QueryPlan.tablesBelow(roots).stream().collect(Collectors.toMap(Table::topic, table -> table));
         return Rewrite.of(roots, (node, inputs) -> switch (node) {
             case Node.Scan scan -> {
                 Table table = requireNonNull(tables.get(scan.table().topic()));
-                yield new Selection(new Node.Scan(table), scan.columns().stream().map(table.columns()::indexOf).toList());
+                yield new Selection(
+                        new Node.Scan(table),
+                        scan.columns().stream().map(table.columns()::indexOf).toList());
             }
-            case Node.Project project when selectsOnly(project) -> {
-                List<Integer> read = project.values().stream().map(value -> ((Expression.Reference) value).column()).toList();
+            case Node.Project project
+            when selectsOnly(project) -> {
+                List<Integer> read = project.values().stream()
+                        .map(value -> ((Expression.Reference) value).column())
+                        .toList();
                 yield new Selection(project.input(), read).then(inputs.getFirst());
             }
             case Node.Project _, Node.Filter _ -> Rewiring.onReplacements(node, inputs);
             case Join _ when widthOf(inputs) <= COLUMNS_MAX -> Rewiring.onReplacements(node, inputs);
-            default -> Rewiring.onReplacements(node, IntStream.range(0, inputs.size()).mapToObj(at -> inputs.get(at).whole(node.inputs().get(at))).toList());
+            default ->
+                Rewiring.onReplacements(
+                        node,
+                        IntStream.range(0, inputs.size())
+                                .mapToObj(
+                                        at -> inputs.get(at).whole(node.inputs().get(at)))
+                                .toList());
         });
     }
 

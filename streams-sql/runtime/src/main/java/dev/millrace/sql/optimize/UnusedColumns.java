@@ -1,8 +1,8 @@
 package dev.millrace.sql.optimize;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.sql.plan.Aggregate;
-import dev.millrace.sql.plan.Column;
-import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
@@ -11,14 +11,12 @@ import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Timed;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Leaves out the columns that no root needs. A node computes those that any of its readers needs, and a reader that stores rows gets only its own.
@@ -60,15 +58,20 @@ public final class UnusedColumns {
         int passed = Rewiring.passedColumns(node);
         List<Integer> own = wanted.stream().filter(column -> column >= passed).toList();
         return switch (node) {
-            case Node.Scan(var table) -> Selection.keeping(own, node, new Node.Scan(table.withColumns(pick(table.columns(), own, 0))));
+            case Node.Scan(var table) ->
+                Selection.keeping(own, node, new Node.Scan(table.withColumns(pick(table.columns(), own, 0))));
             case Node.Project(var input, var values, var names) ->
                 Selection.keeping(own, node, new Node.Project(input, pick(values, own, 0), pick(names, own, 0)));
             case Aggregate(var input, var groups, var calls) ->
                 keepingFirst(groups.size(), own, node, new Aggregate(input, groups, pick(calls, own, groups.size())));
-            case Over _, Timed _ when own.isEmpty() -> Selection.keeping(wanted, node, Selection.projection(node.inputs().getFirst(), wanted));
+            case Over _, Timed _
+            when own.isEmpty() ->
+                Selection.keeping(
+                        wanted, node, Selection.projection(node.inputs().getFirst(), wanted));
             case Over(var input, var groups, var order, var calls) ->
                 keepingFirst(passed, own, node, new Over(input, groups, order, pick(calls, own, passed)));
-            case Rank(var input, var groups, var order, var kind, int first, int last, _) when own.isEmpty() ->
+            case Rank(var input, var groups, var order, var kind, int first, int last, var _)
+            when own.isEmpty() ->
                 keepingFirst(passed, own, node, new Rank(input, groups, order, kind, first, last, null));
             default -> Selection.of(node);
         };
@@ -76,11 +79,19 @@ public final class UnusedColumns {
 
     /** Returns the items for some columns. The first item is for the given column. */
     private static <T> List<T> pick(List<T> items, List<Integer> columns, int firstColumn) {
-        return columns.stream().filter(column -> column >= firstColumn).map(column -> items.get(column - firstColumn)).toList();
+        return columns.stream()
+                .filter(column -> column >= firstColumn)
+                .map(column -> items.get(column - firstColumn))
+                .toList();
     }
 
     private static Selection keepingFirst(int count, List<Integer> further, Node former, Node node) {
-        return Selection.keeping(Stream.concat(Selection.upTo(count).stream(), further.stream()).distinct().toList(), former, node);
+        return Selection.keeping(
+                Stream.concat(Selection.upTo(count).stream(), further.stream())
+                        .distinct()
+                        .toList(),
+                former,
+                node);
     }
 
     private List<Integer> needsOfInput(Node node, int input) {
@@ -90,13 +101,18 @@ public final class UnusedColumns {
         BitSet below = Rewiring.columnsReadBy(requireNonNull(trimmed.get(node)).node());
         below.or(neededOf(node).get(0, Rewiring.passedColumns(node)));
         int first = input == 0 ? 0 : node.inputs().getFirst().columns().size();
-        return below.get(first, first + node.inputs().get(input).columns().size()).stream().boxed().toList();
+        return below.get(first, first + node.inputs().get(input).columns().size()).stream()
+                .boxed()
+                .toList();
     }
 
     private Selection replace(Node node, List<Selection> inputs) {
         Selection own = requireNonNull(trimmed.get(node));
         List<Selection> narrowed = IntStream.range(0, inputs.size())
-                .mapToObj(at -> needsExactInput(own.node(), at) ? inputs.get(at).only(needsOfInput(node, at), node.inputs().get(at)) : inputs.get(at))
+                .mapToObj(at -> needsExactInput(own.node(), at)
+                        ? inputs.get(at)
+                                .only(needsOfInput(node, at), node.inputs().get(at))
+                        : inputs.get(at))
                 .toList();
         Selection replacement = Rewiring.onReplacements(own.node(), narrowed);
         if (node instanceof Node.Union) {
@@ -104,7 +120,9 @@ public final class UnusedColumns {
         }
         Node copy = replacement.node();
         boolean changesNothing = copy instanceof Node.Project project
-                && project.equals(Selection.projection(project.input(), Selection.upTo(project.input().columns().size())));
+                && project.equals(Selection.projection(
+                        project.input(),
+                        Selection.upTo(project.input().columns().size())));
         return own.then(changesNothing ? Selection.of(copy.inputs().getFirst()) : replacement);
     }
 

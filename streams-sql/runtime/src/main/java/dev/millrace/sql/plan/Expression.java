@@ -1,10 +1,10 @@
 package dev.millrace.sql.plan;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A value that depends on one row and on nothing else, except for {@code now()} in a {@link Timed}. */
@@ -33,14 +33,20 @@ public sealed interface Expression {
             case Reference column -> columns.apply(column);
             case Literal literal -> literal;
             case Call(String function, List<Expression> arguments, SqlType type) ->
-                new Call(function, arguments.stream().map(argument -> argument.replacing(columns)).toList(), type);
+                new Call(
+                        function,
+                        arguments.stream()
+                                .map(argument -> argument.replacing(columns))
+                                .toList(),
+                        type);
         };
     }
 
     /** Returns whether a user's function is part of this expression. Such a function may be slow, or count its calls. */
     default boolean callsUserCode() {
         return this instanceof Call call
-                && (UserFunction.isId(call.function()) || call.arguments().stream().anyMatch(Expression::callsUserCode));
+                && (UserFunction.isId(call.function())
+                        || call.arguments().stream().anyMatch(Expression::callsUserCode));
     }
 
     record Reference(int column, SqlType type) implements Expression {}

@@ -1,7 +1,7 @@
 package dev.millrace.sql.plan;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the rows of its input, and finds them by a key. A join with only projections and filters between it and an index reads the rows of that side

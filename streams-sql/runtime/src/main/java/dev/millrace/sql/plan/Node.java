@@ -1,13 +1,13 @@
 package dev.millrace.sql.plan;
 
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.SequencedSet;
-import java.util.LinkedHashSet;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.millrace.rows.type.ValueType;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

@@ -1,9 +1,7 @@
 package dev.millrace.sql.plan;
 
-import java.util.SequencedSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,8 @@
 package dev.millrace.sql.plan;
 
-import java.util.Set;
-import java.util.SequencedSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The rows of WITH RECURSIVE. Their last column is their level, from 0.

@@ -3,13 +3,11 @@ package dev.millrace.sql.translate;
 import dev.millrace.sql.expression.Evaluator;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
-import dev.millrace.sql.plan.UserFunction;
 import dev.millrace.streams.record.BatchColumn;
 import dev.millrace.streams.record.RelationBatch;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates filters and projections for batches. A column that is only passed on is not touched. */
@@ -38,8 +36,10 @@ final class BatchMappers {
             return batch -> batch.columns().get(reference.column());
         }
         Evaluator evaluator = translation.evaluator(value);
-        int[] read = value.columns().mapToInt(Expression.Reference::column).distinct().toArray();
+        int[] read = value.columns()
+                .mapToInt(Expression.Reference::column)
+                .distinct()
+                .toArray();
         return batch -> batch.compute(read, evaluator::evaluate);
     }
-
 }

@@ -1,7 +1,5 @@
 package dev.millrace.sql.translate;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
@@ -10,6 +8,8 @@ import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.Timed;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Derives how the rows of a node change. */
 final class Changes {

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -238,7 +237,7 @@ final class EventTimes {
         } else if (node instanceof Node.Scan scan) {
             Table table = requireNonNull(tables.get(scan.table().topic()));
             Expression own = value.replacing(read -> new Expression.Reference(
-                            table.columns().indexOf(scan.columns().get(read.column())), read.type()));
+                    table.columns().indexOf(scan.columns().get(read.column())), read.type()));
             return table.changing() || lookedUp.contains(table.topic())
                     ? List.of()
                     : List.of(new Definition(table.topic(), own));
@@ -256,7 +255,10 @@ final class EventTimes {
                 || node instanceof Node.Unnest
                 || node instanceof Window
                 || (node instanceof Join join && join.lookup());
-        return passes && value.columns().allMatch(read -> read.column() < node.inputs().get(0).columns().size())
+        return passes
+                        && value.columns()
+                                .allMatch(read -> read.column()
+                                        < node.inputs().get(0).columns().size())
                 ? define(node.inputs().get(0), value)
                 : List.of();
     }
@@ -266,5 +268,4 @@ final class EventTimes {
                 ? 1 + call.arguments().stream().mapToInt(EventTimes::sizeOf).sum()
                 : 1;
     }
-
 }

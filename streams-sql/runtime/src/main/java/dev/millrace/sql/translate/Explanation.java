@@ -1,10 +1,10 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Frame;
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;
@@ -24,7 +24,8 @@ public final class Explanation {
 
     private static final String INDENT = "  ";
 
-    private static final String ALL_PAIRS = "can be expensive: without an equality, each row meets every row of the other input";
+    private static final String ALL_PAIRS =
+            "can be expensive: without an equality, each row meets every row of the other input";
 
     private final UniqueKeys keys = new UniqueKeys(false);
     private final Changes changes;
@@ -86,7 +87,9 @@ public final class Explanation {
             String state = join.lookup() ? "keeps the second input; " + bound(join.right()) : stateOfSides(join);
             return comparesAllPairs(join) ? (state == null ? "" : state + "; ") + ALL_PAIRS : state;
         } else if (node instanceof Index index) {
-            return index.stored() ? keeps("all rows, once for several joins", node) : "finds the rows that its input keeps";
+            return index.stored()
+                    ? keeps("all rows, once for several joins", node)
+                    : "finds the rows that its input keeps";
         } else if (node instanceof Aggregate aggregate) {
             boolean retracts = changes.retracts(aggregate.input());
             boolean hasValues = aggregate.calls().stream()

@@ -65,7 +65,7 @@ final class GroupTranslator {
                 retracts,
                 inTwoSteps,
                 takesBatches && !inTwoSteps,
- inTwoSteps || translation.plan.revision() == 0,
+                inTwoSteps || translation.plan.revision() == 0,
                 deadline);
         return translation
                 .placeBy(

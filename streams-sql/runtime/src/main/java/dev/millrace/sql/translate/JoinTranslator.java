@@ -1,19 +1,16 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.plan.Index;
-import java.util.Set;
 import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
-import dev.millrace.sql.plan.Recursion;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.JoinInput;
 import dev.millrace.streams.plan.relation.JoinInput.Alone;
 import dev.millrace.streams.stage.Relation;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +43,23 @@ final class JoinTranslator {
                 ? translation.failures("join", leftRows.rows())
                 : translation.state("join", join);
         // These joins take back a result when its row gets a partner.
-        boolean isOuter = join.kind() == Join.Kind.LEFT || join.kind() == Join.Kind.RIGHT || join.kind() == Join.Kind.ANTI;
-        boolean holdsLoad = translation.mayHoldLoad() && isOuter && join.condition() == null && !join.keys().isEmpty();
+        boolean isOuter =
+                join.kind() == Join.Kind.LEFT || join.kind() == Join.Kind.RIGHT || join.kind() == Join.Kind.ANTI;
+        boolean holdsLoad = translation.mayHoldLoad()
+                && isOuter
+                && join.condition() == null
+                && !join.keys().isEmpty();
         Relation joined = Relation.of(
                 NodeText.name(join),
-                new RelationStep.Join(state.holdingLoad(holdsLoad), left, right, pairs, condition, tentative, leftSource, rightSource),
+                new RelationStep.Join(
+                        state.holdingLoad(holdsLoad),
+                        left,
+                        right,
+                        pairs,
+                        condition,
+                        tentative,
+                        leftSource,
+                        rightSource),
                 List.of(leftRows.rows(), place(join, 1, translation).rows()));
         return new Placed(joined, right.alone() == Alone.NONE ? leftRows.by() : null);
     }
@@ -58,7 +67,12 @@ final class JoinTranslator {
     static Placed translate(Index index, Translation translation) {
         Placed rows = translation.rowsOf(index.input());
         return index.stored()
-                ? translation.placeBy(rows, index.keys()).then(NodeText.name(index), new RelationStep.Index(translation.state("index"), Translation.array(index.keys()), false))
+                ? translation
+                        .placeBy(rows, index.keys())
+                        .then(
+                                NodeText.name(index),
+                                new RelationStep.Index(
+                                        translation.state("index"), Translation.array(index.keys()), false))
                 : rows;
     }
 
@@ -73,7 +87,9 @@ final class JoinTranslator {
         Node index = indexOf(join, input, translation.times, translation.inLoops);
         return index == null
                 ? null
-                : new RelationStep.Source(translation.rowsOf(index).rows().node(), RowTranslator.between(index, join.inputs().get(input), translation));
+                : new RelationStep.Source(
+                        translation.rowsOf(index).rows().node(),
+                        RowTranslator.between(index, join.inputs().get(input), translation));
     }
 
     /** Returns the node in whose store the join finds the rows of one side; null if the join stores them. */
@@ -82,9 +98,13 @@ final class JoinTranslator {
         if (join.lookup() || times.of(join) != null || !(side instanceof Aggregate aggregate)) {
             return Index.below(side);
         }
-        // Jobs with a grace period and those of earlier releases have no index nodes. These rules decide on their stores, and must not change.
+        // Jobs with a grace period and those of earlier releases have no index nodes. These rules decide on their
+        // stores, and must not change.
         boolean readsGroups = !aggregate.groups().isEmpty()
-                && join.keysOf(input).equals(IntStream.range(0, aggregate.groups().size()).boxed().toList())
+                && join.keysOf(input)
+                        .equals(IntStream.range(0, aggregate.groups().size())
+                                .boxed()
+                                .toList())
                 && times.deadline(aggregate.input(), aggregate.groups()) == null
                 && (join.condition() == null || !join.preserves(input))
                 && !inLoops.contains(join)

@@ -1,9 +1,9 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;

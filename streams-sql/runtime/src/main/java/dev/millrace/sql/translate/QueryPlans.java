@@ -1,10 +1,7 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.optimize.UnusedColumns;
 import dev.millrace.sql.optimize.JobOptimizer;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.ArrayList;
+import dev.millrace.sql.optimize.UnusedColumns;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -16,9 +13,11 @@ import dev.millrace.sql.plan.Session;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.plan.Window;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,8 @@ public final class QueryPlans {
             List<Query> queries, UnaryOperator<String> topicOfName, @Nullable Long graceMs, int partitions) {
         var draft = new QueryPlan(
                 queries.stream()
-                        .map(query -> new QueryPlan.View(new Table(query.name(), "", List.of(), List.of(), true), query.root()))
+                        .map(query -> new QueryPlan.View(
+                                new Table(query.name(), "", List.of(), List.of(), true), query.root()))
                         .toList(),
                 graceMs,
                 partitions);
@@ -63,13 +63,16 @@ public final class QueryPlans {
         }
         // Results are derived from the views as they were written, so that no other view changes their keys.
         var keys = new UniqueKeys(false);
-        List<Node> roots = JobOptimizer.apply(queries.stream().map(Query::root).toList(), graceMs != null, partitions, keys::keysOf);
+        List<Node> roots = JobOptimizer.apply(
+                queries.stream().map(Query::root).toList(), graceMs != null, partitions, keys::keysOf);
         List<QueryPlan.View> views = new ArrayList<>();
         for (Query query : queries) {
             var result = new Table(
                     query.name(),
                     topicOfName.apply(query.name()),
-                    query.root().columns().stream().map(column -> column.with(null)).toList(),
+                    query.root().columns().stream()
+                            .map(column -> column.with(null))
+                            .toList(),
                     keyOf(query.root(), keys),
                     changes.retracts(query.root()));
             views.add(new QueryPlan.View(result, roots.get(views.size())));
@@ -108,7 +111,9 @@ public final class QueryPlans {
             require(
                     !changes.retracts(join.left()),
                     "FOR SYSTEM_TIME enriches events, but the rows before it can change: use a plain JOIN");
-            require(!join.right().contains(Node.Values.class::isInstance), "FOR SYSTEM_TIME can't look up VALUES: use a plain JOIN");
+            require(
+                    !join.right().contains(Node.Values.class::isInstance),
+                    "FOR SYSTEM_TIME can't look up VALUES: use a plain JOIN");
         } else if (times.graceMs() == null) {
             return;
         } else if (node instanceof Window window) {

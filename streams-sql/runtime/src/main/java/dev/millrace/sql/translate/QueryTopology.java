@@ -1,8 +1,8 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.plan.Aggregate;
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Over;

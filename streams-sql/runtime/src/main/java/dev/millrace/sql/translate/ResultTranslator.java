@@ -6,7 +6,6 @@ import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.topic.RowFormat;
-import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.relation.Rows;

@@ -1,7 +1,5 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.streams.record.UnfitValueException;
-import java.util.function.Function;
 import dev.millrace.sql.expression.Evaluator;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
@@ -9,8 +7,10 @@ import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.plan.relation.Rows;
+import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.stage.Relation;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,12 +78,15 @@ final class RowTranslator {
     }
 
     /** Returns the projections and filters from one node up to another as a function. It gives null for a row that they drop, or on which they fail. */
-    static Function<@Nullable Object[], @Nullable Object @Nullable []> between(Node lower, Node upper, Translation translation) {
+    static Function<@Nullable Object[], @Nullable Object @Nullable []> between(
+            Node lower, Node upper, Translation translation) {
         if (upper.equals(lower)) {
             return row -> row;
         }
         var earlier = between(lower, upper.inputs().getFirst(), translation);
-        RelationStep.RowMapper last = upper instanceof Node.Filter filter ? filter(filter, translation) : projection(((Node.Project) upper).values(), translation);
+        RelationStep.RowMapper last = upper instanceof Node.Filter filter
+                ? filter(filter, translation)
+                : projection(((Node.Project) upper).values(), translation);
         return row -> {
             @Nullable Object[] input = earlier.apply(row);
             @Nullable Object[] @Nullable [] result = new Object[1][];

@@ -1,12 +1,11 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.plan.Index;
-import java.util.HashMap;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Evaluator;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Index;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
@@ -22,6 +21,7 @@ import dev.millrace.streams.stage.Relation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,9 @@ final class ScanTranslator {
                 indexKeys.put(scan.table(), Translation.array(keys));
             }
         }
-        if (plan.partitions() == 1 && (plan.nodes().stream().anyMatch(this::hasState) || plan.views().stream().anyMatch(view -> view.result().changing()))) {
+        if (plan.partitions() == 1
+                && (plan.nodes().stream().anyMatch(this::hasState)
+                        || plan.views().stream().anyMatch(view -> view.result().changing()))) {
             Map<String, List<Table>> byTopic = byTable.keySet().stream()
                     .collect(Collectors.groupingBy(this::gatheredIn, TreeMap::new, Collectors.toList()));
             byTopic.forEach(this::gather);

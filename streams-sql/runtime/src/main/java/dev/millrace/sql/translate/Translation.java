@@ -1,8 +1,5 @@
 package dev.millrace.sql.translate;
 
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.plan.PlanNode;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Environment;
@@ -12,13 +9,16 @@ import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Recursion;
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.stage.Relation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A topology while it is built. Stores and topics are numbered in the order of the plan's nodes. */
 final class Translation {
@@ -76,7 +76,8 @@ final class Translation {
     /** Returns the nearest node upstream in the same task that has a store. Jobs have data there, so the same plan must always lead to the same node. */
     static @Nullable PlanNode nearestStore(Relation rows) {
         return rows.node().lineage().stream()
-                .filter(node -> node.step() instanceof RelationStep.Stateful step && !step.stores().isEmpty())
+                .filter(node -> node.step() instanceof RelationStep.Stateful step
+                        && !step.stores().isEmpty())
                 .findFirst()
                 .orElse(null);
     }

@@ -1,7 +1,5 @@
 package dev.millrace.sql.translate;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -11,7 +9,9 @@ import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.Recursion;
 import dev.millrace.sql.plan.Window;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,10 +42,10 @@ final class UniqueKeys {
         List<List<Integer>> keys = known.get(node);
         if (keys == null) {
             keys = derive(node)
-                .map(key -> key.stream().distinct().sorted().toList())
-                .distinct()
-                .limit(KEYS_MAX)
-                .toList();
+                    .map(key -> key.stream().distinct().sorted().toList())
+                    .distinct()
+                    .limit(KEYS_MAX)
+                    .toList();
             known.put(node, keys);
         }
         return keys;

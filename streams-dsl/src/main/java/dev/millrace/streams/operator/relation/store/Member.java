@@ -1,11 +1,11 @@
 package dev.millrace.streams.operator.relation.store;
 
-import org.apache.kafka.common.utils.Bytes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.record.stored.StoredRows;
 import java.util.Arrays;
+import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** The copies of one row in a {@link RowBag}. */

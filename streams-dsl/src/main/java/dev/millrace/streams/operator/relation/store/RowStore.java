@@ -1,6 +1,5 @@
 package dev.millrace.streams.operator.relation.store;
 
-import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.ValueException;
@@ -19,6 +18,7 @@ import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
 import dev.millrace.streams.state.table.TableOwner;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -202,7 +202,10 @@ public final class RowStore implements RestorableStore, TableOwner {
 
     /** Returns the entries with a prefix, from a key on, but not the rows of their bags. That key and the returned ones lack the prefix. */
     public Cursor scanEntries(byte[] prefix, byte[] from) {
-        Cursor rows = scan(new KeyRange(Member.concat(prefix, from), KeyRange.withPrefix(prefix).to()), true);
+        Cursor rows = scan(
+                new KeyRange(
+                        Member.concat(prefix, from), KeyRange.withPrefix(prefix).to()),
+                true);
         return new Cursor() {
             private byte @Nullable [] last;
 

@@ -1,12 +1,12 @@
 package dev.millrace.sql.planner.algebra;
 
-import dev.millrace.sql.plan.Aggregate;
-import dev.millrace.sql.plan.Join;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
 
+import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
+import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Rank;
 import dev.millrace.sql.plan.SqlException;
@@ -95,7 +95,6 @@ public final class Variables {
             throw tooLarge();
         }
     }
-
 
     /** Counts each way through the unions of a view, since they repeat its rows. Its joins and aggregates are computed once for all readers. */
     private void count(Node node) {

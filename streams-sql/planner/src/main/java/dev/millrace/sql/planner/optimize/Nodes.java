@@ -58,7 +58,10 @@ public record Nodes(Variables variables) {
             if (depth == DEPTH_MAX) {
                 throw Variables.tooLarge();
             }
-            level = level.stream().flatMap(node -> node.inputs().stream()).distinct().toList();
+            level = level.stream()
+                    .flatMap(node -> node.inputs().stream())
+                    .distinct()
+                    .toList();
         }
         return root;
     }
