@@ -66,29 +66,32 @@ final class HeldKeys {
      * Sends the results of held keys, if it is the operator's turn.
      *
      * @param keys returns the operator's keys from one on, in their order
-     * @return false if the flush should go on without a commit, as soon as the thread has time
+     * @return false if the thread's time was up, so that the flush has to be continued. Otherwise the flush may end, and a commit may follow
      */
     boolean release(Function<byte[], Cursor> keys, Consumer<ByteRow> sender, BooleanSupplier timeIsUp) {
         FirstLoad load = context.firstLoad();
-        if (from == null || !load.maySend(context.stepping())) {
+        if (from == null || !load.isTurn(context.stepping())) {
             return true;
         }
-        boolean isDone = isNew
-                || sendSome(
-                        keys,
-                        sender,
-                        () -> timeIsUp.getAsBoolean() || context.memory().isFull());
-        save(isDone ? null : from);
-        return isDone || load.onPause(context.wallClockMs()) || context.memory().isFull();
+        if (isNew || !load.awaitsCommit()) {
+            boolean isDone = isNew || sendSome(keys, sender, timeIsUp);
+            save(isDone ? null : from);
+        }
+        if (from != null) {
+            load.onPause();
+        }
+        return from == null || load.awaitsCommit();
     }
 
     /** Returns whether all keys are released. */
-    private boolean sendSome(Function<byte[], Cursor> keys, Consumer<ByteRow> sender, BooleanSupplier mustPause) {
+    private boolean sendSome(Function<byte[], Cursor> keys, Consumer<ByteRow> sender, BooleanSupplier timeIsUp) {
+        FirstLoad load = context.firstLoad();
         try (Cursor held = keys.apply(requireNonNull(from))) {
             for (ByteRow next = held.next(); next != null; next = held.next()) {
                 sender.accept(next);
                 from = KeyRange.withPrefix(next.key()).to();
-                if (mustPause.getAsBoolean()) {
+                load.onSent(context.wallClockMs(), context.memory().isFull());
+                if (load.awaitsCommit() || timeIsUp.getAsBoolean()) {
                     return false;
                 }
             }

@@ -22,7 +22,7 @@ final class IndexReader {
     private final Function<@Nullable Object[], @Nullable Object @Nullable []> mapper;
     private final int[] keys;
 
-    /** The version of the index at which the side has received these two rows. A change has at most one of each. */
+    /** The version of the index when the side last received a row. The removed and the added row belong to that change, which has at most one of each. */
     private long version = -1;
 
     private @Nullable Member removed;

@@ -30,7 +30,7 @@ abstract class StatefulOperator extends RelationOperator {
     final RowStore store;
     final HeldKeys held;
 
-    /** Null if the store is the operator's own. Else the operator must not use its entries, and the keys of its failing rows begin with this. */
+    /** The prefix of this operator's failing rows in the store of another one, whose entries it must not use; null if it has its own store. */
     private final byte @Nullable [] guestPrefix;
 
     private final boolean expires;

@@ -73,7 +73,8 @@ class AggregatesTest {
             query.put("customers", 0L, Map.of("id", 0L, "country", "NL"));
             addOrders(query);
             query.commit();
-            assertThat(records(query, "join-1-changelog")).isEqualTo(1);
+            // In one partition, it also finds the customers in their table.
+            assertThat(records(query, "join-1-changelog")).isEqualTo(partitions == 1 ? 0 : 1);
 
             query.crash();
             addOrders(query);

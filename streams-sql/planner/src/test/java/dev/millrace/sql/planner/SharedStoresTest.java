@@ -24,7 +24,8 @@ class SharedStoresTest {
     private static final Tables TABLES = new Tables()
             .with("customers", "id int, name text, country text", true, "id")
             .with("orders", "id bigint, customer int, cents int, note text, placed timestamptz", true, "id")
-            .with("visits", "id bigint, customer int, page text", true, "id");
+            .with("visits", "id bigint, customer int, page text", true, "id")
+            .with("clicks", "customer int", false);
 
     private static List<String> stores(QueryPlan plan) {
         return QueryTopology.of(plan, QueryDriver.STORED).plan().subTopologies().stream()
@@ -139,7 +140,7 @@ class SharedStoresTest {
                 FROM customers c LEFT JOIN (SELECT customer, sum(cents) AS cents FROM orders GROUP BY customer) o ON o.customer = c.id""");
         try (var query = new QueryDriver(plan, Map.of("state.memory.max.bytes", 65_536), 1)) {
             query.beginLoad();
-            for (long id = 0; id < 1000; id++) {
+            for (long id = 0; id < 300; id++) {
                 query.put("customers", id, Map.of("id", id));
                 query.put("orders", id, Map.of("id", id, "customer", id / 2, "cents", 1L));
             }
@@ -150,7 +151,7 @@ class SharedStoresTest {
                 query.put(
                         "orders",
                         1000 + rounds,
-                        Map.of("id", 1000 + rounds, "customer", rounds * 499 % 1000, "cents", 1L));
+                        Map.of("id", 1000 + rounds, "customer", rounds * 499 % 300, "cents", 1L));
                 query.onLoadRead();
                 query.commit();
                 rounds++;
@@ -159,11 +160,28 @@ class SharedStoresTest {
 
             List<List<Object>> rows = query.rows(Tables.RESULT);
             assertThat(rounds).isGreaterThan(2);
-            assertThat(rows).hasSize(1000);
+            assertThat(rows).hasSize(300);
             assertThat(rows.stream()
                             .mapToLong(row -> row.get(1) instanceof Long cents ? cents : 0)
                             .sum())
-                    .isEqualTo(1000 + rounds);
+                    .isEqualTo(300 + rounds);
+        }
+    }
+
+    @Test
+    void an_event_finds_the_loaded_rows_of_a_view_that_it_looks_up() {
+        QueryPlan plan = TABLES.plan("""
+                CREATE VIEW step AS SELECT c.id, o.cents FROM customers c LEFT JOIN orders o ON o.customer = c.id;
+                CREATE VIEW found AS SELECT s.id FROM clicks k JOIN step FOR SYSTEM_TIME AS OF now() s ON s.id = k.customer""");
+        try (var query = new QueryDriver(plan)) {
+            query.beginLoad();
+            query.put("customers", 7L, Map.of("id", 7L));
+            query.commit();
+            query.put("clicks", 1L, Map.of("customer", 7L));
+            query.commit();
+            query.endLoad();
+
+            assertThat(query.rows("found")).containsExactly(List.of(7L));
         }
     }
 

@@ -41,4 +41,9 @@ public record Recursion(Levels levels, Node next) implements Node {
     public List<Node> inputs() {
         return List.of(levels, next);
     }
+
+    @Override
+    public int hashCode() {
+        return 31 + levels.hashCode();
+    }
 }

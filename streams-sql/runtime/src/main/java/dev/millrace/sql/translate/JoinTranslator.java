@@ -45,7 +45,7 @@ final class JoinTranslator {
         // These joins take back a result when its row gets a partner.
         boolean isOuter =
                 join.kind() == Join.Kind.LEFT || join.kind() == Join.Kind.RIGHT || join.kind() == Join.Kind.ANTI;
-        boolean holdsLoad = translation.mayHoldLoad()
+        boolean holdsLoad = translation.mayHoldLoad(join)
                 && isOuter
                 && join.condition() == null
                 && !join.keys().isEmpty();

@@ -64,7 +64,7 @@ public final class QueryPlans {
         // Results are derived from the views as they were written, so that no other view changes their keys.
         var keys = new UniqueKeys(false);
         List<Node> roots = JobOptimizer.apply(
-                queries.stream().map(Query::root).toList(), graceMs != null, partitions, keys::keysOf);
+                queries.stream().map(Query::root).toList(), graceMs != null, partitions, new UniqueKeys(false)::keysOf);
         List<QueryPlan.View> views = new ArrayList<>();
         for (Query query : queries) {
             var result = new Table(

@@ -1,5 +1,7 @@
 package dev.millrace.sql.translate;
 
+import dev.millrace.sql.plan.Join;
+import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Environment;
@@ -33,6 +35,8 @@ final class Translation {
 
     final Set<Node> inLoops;
 
+    private final Set<Node> lookedUp;
+
     /** Whether the present node is in the loop of a recursion, which no topic may cut. */
     private boolean inLoop;
 
@@ -42,6 +46,7 @@ final class Translation {
         this.times = new EventTimes(plan);
         this.changes = new Changes(times);
         this.inLoops = Recursion.loopsAmong(plan.nodes());
+        this.lookedUp = Node.inOrder(plan.nodes().stream().flatMap(node -> node instanceof Join join && join.lookup() ? Stream.of(join.right()) : Stream.empty()).toList());
     }
 
     void add(Node node, Supplier<Placed> rows) {
@@ -82,9 +87,12 @@ final class Translation {
                 .orElse(null);
     }
 
-    /** Returns whether the present node may hold its results during a first load. State that expires can't, and a loop needs its results at once. */
-    boolean mayHoldLoad() {
-        return plan.revision() > 0 && plan.graceMs() == null && !inLoop;
+    /**
+     * Returns whether a node may hold its results during a first load. State that expires can't. A loop needs its results at once, and so do
+     * events that look them up.
+     */
+    boolean mayHoldLoad(Node node) {
+        return plan.revision() > 0 && plan.graceMs() == null && !inLoops.contains(node) && !lookedUp.contains(node);
     }
 
     private String next(String kind) {

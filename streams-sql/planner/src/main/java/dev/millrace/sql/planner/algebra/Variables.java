@@ -96,7 +96,7 @@ public final class Variables {
         }
     }
 
-    /** Counts each way through the unions of a view, since they repeat its rows. Its joins and aggregates are computed once for all readers. */
+    /** Counts a view's operators down to its joins and aggregates, once for each way to them. Unions of unions could otherwise repeat a row without bound. */
     private void count(Node node) {
         countOperator();
         if (!(node instanceof Join || node instanceof Aggregate)) {
