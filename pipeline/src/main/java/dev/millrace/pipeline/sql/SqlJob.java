@@ -54,12 +54,14 @@ public final class SqlJob implements Job {
 
     /** Returns the topics of which a query with a star reads all columns. The plan has only the names that the star stood for. */
     public static List<String> wholeTopics(String text, QueryPlan plan, Collection<Table> described) {
+        if (!STAR.matcher(text).find()) {
+            return List.of();
+        }
         return plan.tables().stream()
                 .filter(read -> described.stream()
                         .anyMatch(table -> table.topic().equals(read.topic())
                                 && table.columns().size() == read.columns().size()))
                 .map(Table::topic)
-                .filter(topic -> STAR.matcher(text).find())
                 .sorted()
                 .toList();
     }
