@@ -4,6 +4,7 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,17 @@ public final class PipelineException extends RuntimeException {
     public PipelineException(Object error, Throwable cause) {
         this(error instanceof String message ? Problem.from(cause, message) : error);
         initCause(cause);
+    }
+
+    /** Returns the errors of several exceptions, each once. */
+    public static PipelineException all(Collection<PipelineException> exceptions) {
+        List<PipelineException> distinct = exceptions.stream().distinct().toList();
+        return distinct.size() == 1
+                ? distinct.getFirst()
+                : new PipelineException(distinct.stream()
+                        .flatMap(each -> each.problems.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the error at a {@linkplain Term#line line} of a file. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -169,6 +170,38 @@ class QueriesIT {
 
     @Test
     @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void a_server_plans_a_dbt_project_again_without_its_manifest() throws IOException {
+        createShop();
+        for (String name : List.of("target/manifest.json", "seeds/regions.csv")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            String text =
+                    Files.readString(terminal.resolve("examples/dbt-project").resolve(name));
+            Files.writeString(
+                    folder.resolve(name),
+                    text.replace("customer_id", "customer").replace("amount = 0", "true"));
+        }
+        Path file = Files.writeString(
+                folder.resolve("pipeline.yaml"), PIPELINE.replace("sql: views.sql", "dbt: target/manifest.json"));
+        try (var server = new LocalServer(folder)) {
+            server.run("apply " + file);
+            Files.delete(folder.resolve("target/manifest.json"));
+            await().untilAsserted(() -> server.run("get shop --exit-code"));
+
+            rebuildOrders("amount DECIMAL(12,2)");
+            await().untilAsserted(() ->
+                    assertThat(server.run("describe shop")).containsPattern("sales +shop-report +incomplete"));
+            server.run("recompute shop-views --yes");
+
+            await().untilAsserted(() -> assertThat(server.run("describe shop"))
+                    .containsPattern("sales +shop-report +current")
+                    .containsPattern("check free_orders +shop-checks +current")
+                    .containsOnlyOnce("check free_orders has"));
+            server.run("verify shop");
+        }
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void a_query_that_lacks_a_column_is_refused_before_anything_is_cleared() throws IOException {
         createShop();
         try (var server = new LocalServer(folder)) {
@@ -286,6 +319,15 @@ class QueriesIT {
         assertThat(terminal.run(readme.command("bin/millrace run .*")))
                 .contains(readme.outputs().get(0));
         assertThat(example.resolve("README.md")).content().contains(Files.readString(example.resolve("hashtags.sql")));
+    }
+
+    @Test
+    void the_dbt_project_is_computed_as_its_page_says() throws IOException {
+        Readme readme = Readme.of(terminal.resolve("examples/dbt-project"));
+
+        assertThat(terminal.run(readme.command("bin/millrace run .*")))
+                .contains(readme.outputs().get(0), readme.outputs().get(1))
+                .doesNotContain("failing");
     }
 
     @Test

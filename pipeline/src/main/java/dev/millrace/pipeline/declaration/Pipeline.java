@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param hook null without {@code notify:}
  * @param staleMs how far a table may be behind before that is trouble; null for no limit
  * @param parallelism topics and jobs have their numbers already in the pipeline of a plan
- * @param warnings those that the expansion of the short form has found
+ * @param warnings those of dbt projects, and of the expansion of the short form
  */
 public record Pipeline(
         String name,
@@ -123,6 +123,21 @@ public record Pipeline(
     }
 
     public Pipeline with(Map<String, Topic> otherTopics, Parallelism otherParallelism) {
+        return with(otherTopics, otherParallelism, jobs, shortForm, warnings);
+    }
+
+    public Pipeline with(Map<String, Job> otherJobs, List<Endpoint> sources, List<Diagnostic> otherWarnings) {
+        var form = new ShortForm(
+                sources, shortForm.sinks, shortForm.entries, shortForm.registryUrl, shortForm.connectorPrefix);
+        return with(topics, parallelism, otherJobs, form, otherWarnings);
+    }
+
+    private Pipeline with(
+            Map<String, Topic> otherTopics,
+            Parallelism otherParallelism,
+            Map<String, Job> otherJobs,
+            ShortForm otherShortForm,
+            List<Diagnostic> otherWarnings) {
         return new Pipeline(
                 name,
                 directory,
@@ -132,15 +147,15 @@ public record Pipeline(
                 classPath,
                 otherTopics,
                 connectors,
-                jobs,
+                otherJobs,
                 errors,
                 show,
                 places,
-                shortForm,
+                otherShortForm,
                 hook,
                 staleMs,
                 otherParallelism,
-                warnings);
+                otherWarnings);
     }
 
     /**
@@ -181,6 +196,10 @@ public record Pipeline(
 
         public Job withConfig(Map<String, String> other) {
             return new Job(className, source, instances, Map.copyOf(other), settings, sql);
+        }
+
+        public Job with(Sql other) {
+            return new Job(className, source, instances, config, settings, other);
         }
     }
 

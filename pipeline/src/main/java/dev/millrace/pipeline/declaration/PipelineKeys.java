@@ -21,7 +21,7 @@ enum PipelineKeys {
             "path url type from table history events where select config run.if run.unless"),
     JOB(
             "{source: Sales.java}",
-            "sql outputs tick grace idle functions source class instances standbys config settings"),
+            "sql dbt outputs tick grace idle functions source class instances standbys config settings"),
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),
     NOTIFY("{url: \"${env:ALERTS}\"}", "url"),
     VIEW(

@@ -49,9 +49,13 @@ final class Sections {
         List<Entry> sources = parts("sources", "{orders: {path: orders.csv}}");
         List<Entry> sinks = parts("sinks", "{report: {path: report.csv}}");
         List<Entry> both = Stream.concat(sources.stream(), sinks.stream()).toList();
+        List<Endpoint> typedSources = endpoints(sources, PipelineKeys.SOURCE);
+        List<Endpoint> typedSinks = endpoints(sinks, PipelineKeys.SINK);
+        var dbt = new DbtJobs(name, layouts, typedSources);
+        Map<String, Pipeline.Job> jobs = jobs(registryUrl, parallelism, dbt);
         var shortForm = new Pipeline.ShortForm(
-                endpoints(sources, PipelineKeys.SOURCE),
-                endpoints(sinks, PipelineKeys.SINK),
+                Stream.concat(typedSources.stream(), dbt.seeds().stream()).toList(),
+                typedSinks,
                 both,
                 registryUrl,
                 connectorPrefix());
@@ -66,7 +70,7 @@ final class Sections {
                         .toList(),
                 topics(),
                 connectors,
-                jobs(registryUrl, parallelism),
+                jobs,
                 errors(root.get("errors").with(PipelineKeys.ERRORS)),
                 views(connectors, shortForm),
                 root.place().places(),
@@ -74,7 +78,7 @@ final class Sections {
                 HookUrl.of(root.get("notify")),
                 staleMs(root.get("stale")),
                 new Pipeline.Parallelism(parallelism, List.of()),
-                List.of());
+                dbt.warnings());
         if (pipeline.topics().isEmpty()
                 && connectors.isEmpty()
                 && pipeline.jobs().isEmpty()
@@ -164,14 +168,17 @@ final class Sections {
                 Collections.unmodifiableMap(withLayout(config, layout)));
     }
 
-    private Map<String, Pipeline.Job> jobs(@Nullable String registryUrl, int parallelism) {
+    private Map<String, Pipeline.Job> jobs(@Nullable String registryUrl, int parallelism, DbtJobs dbt) {
         Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
         for (Entry job : root.get("jobs").entries("{sales: {source: Sales.java}}")) {
             String className = job.with(PipelineKeys.JOB).get("class").word();
 
-            Sql sql = job.get("sql").place().exists()
-                    ? Sql.of(job, path -> resolve(job.get("sql"), path), variables, parallelism)
-                    : null;
+            Sql sql = null;
+            if (job.get("dbt").place().exists()) {
+                sql = dbt.read(job, path -> resolve(job.get("dbt"), path), parallelism);
+            } else if (job.get("sql").place().exists()) {
+                sql = Sql.of(job, path -> resolve(job.get("sql"), path), variables, parallelism);
+            }
             for (String key : List.of("functions", "outputs", "tick")) {
                 if (sql == null && !job.get(key).isAbsent()) {
                     throw job.get(key).place().error("is for a job with sql: write its query, or remove it");
@@ -218,7 +225,7 @@ final class Sections {
                             Map.copyOf(settings),
                             sql));
         }
-        addChecks(jobs, registryUrl);
+        addChecks(jobs, registryUrl, dbt);
         return jobs;
     }
 
@@ -252,10 +259,11 @@ final class Sections {
     }
 
     /** One job computes all checks. It comes last, so that it can read the views of all others. */
-    private void addChecks(Map<String, Pipeline.Job> jobs, @Nullable String registryUrl) {
+    private void addChecks(Map<String, Pipeline.Job> jobs, @Nullable String registryUrl, DbtJobs dbt) {
         Entry section = root.get(Pipeline.CHECKS);
-        Sql sql = Sql.ofChecks(section, path -> resolve(section, path), variables);
-        if (sql.checks().isEmpty()) {
+        Map<String, Sql> checks = Sql.checksIn(section, path -> resolve(section, path), variables);
+        dbt.addTests(checks);
+        if (checks.isEmpty()) {
             return;
         }
         for (String parts : List.of("sources", "jobs", "sinks")) {
@@ -269,6 +277,7 @@ final class Sections {
         if (registryUrl != null) {
             config.put(WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
         }
+        Sql sql = Sql.ofChecks(checks, root.place().places());
         jobs.put(Pipeline.CHECKS, new Pipeline.Job(null, null, 1, config, Map.of(), sql));
     }
 

@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.dbt.DataTest;
+import dev.millrace.pipeline.declaration.dbt.DbtProject;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.SqlFile;
@@ -13,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -55,6 +58,11 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
         }
     }
 
+    /** These end the text of a data test of dbt. As a part of the text, its severity survives {@link PipelineText}. */
+    private static final String FAILS = "\n--#severity error";
+
+    private static final String ONLY_WARNS = "\n--#severity warn";
+
     static final String PARTITIONS = "partitions";
     private static final int PARTITIONS_MAX = 1_000;
     private static final Pattern FILE_NAME = Pattern.compile("(?i)(?!(select|with|create|table)\\s).*\\.sql");
@@ -64,27 +72,47 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
 
     /** Reads the keys of a job that has {@code sql}. */
     static Sql of(Entry job, Function<String, Path> files, Map<String, String> variables, int parallelism) {
-        for (String key : List.of("source", "class")) {
-            if (!job.get(key).isAbsent()) {
-                throw job.get(key).place().error("sql is set too: remove one of them");
-            }
-        }
+        requireOnly("sql", job);
         return of(job.get("sql"), files, variables, Options.of(job, parallelism));
     }
 
+    /** Reads the keys of a job that has {@code dbt}. */
+    static Sql of(Entry job, DbtProject project, Path folder, int parallelism) {
+        return new Sql(project.text(), folder, 1, true, Options.of(job, parallelism), Map.of());
+    }
+
+    /** @param folder that of the manifest */
+    static Sql of(DataTest test, Path folder) {
+        String text = test.sql() + (test.onlyWarns() ? ONLY_WARNS : FAILS);
+        return new Sql(text, folder.resolve(test.file()), 1, true, Options.NONE, Map.of());
+    }
+
+    /** Refuses a job that has the key of another kind too. */
+    static void requireOnly(String kind, Entry job) {
+        for (String key : List.of("sql", "source", "class")) {
+            if (!key.equals(kind) && !job.get(key).isAbsent()) {
+                throw job.get(key).place().error(kind + " is set too: remove one of them");
+            }
+        }
+    }
+
     /** Reads the section {@code checks}. */
-    static Sql ofChecks(Entry section, Function<String, Path> files, Map<String, String> variables) {
+    static Map<String, Sql> checksIn(Entry section, Function<String, Path> files, Map<String, String> variables) {
         Map<String, Sql> checks = new TreeMap<>();
         for (Entry check : section.entries("{negative_stock: SELECT * FROM stock WHERE count < 0}")) {
             TopicNames.requirePart(check.name(), Text.of(check.place().at(), ": checks: '" + check.name() + "'"));
             checks.put(check.name(), of(check, files, variables, Options.NONE));
         }
+        return checks;
+    }
+
+    /** Returns the query of the job that computes some checks. */
+    public static Sql ofChecks(Map<String, Sql> checks, Places places) {
         String text = checks.entrySet().stream()
                 .map(check ->
                         "-- " + check.getKey() + "\n" + check.getValue().text().strip())
                 .collect(Collectors.joining("\n"));
-        Places places = section.place().places();
-        return new Sql(text, places.file(), places.line(section.place().path()), false, Options.NONE, checks);
+        return new Sql(text, places.file(), places.line(List.of(Pipeline.CHECKS)), false, Options.NONE, checks);
     }
 
     private static Sql of(Entry sql, Function<String, Path> files, Map<String, String> variables, Options options) {
@@ -145,17 +173,50 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
         return !checks.isEmpty();
     }
 
+    public boolean isDataTest() {
+        return onlyWarns() || text.strip().endsWith(FAILS);
+    }
+
+    /** Returns whether this is a check whose rows are a warning, and no trouble. */
+    public boolean onlyWarns() {
+        return text.strip().endsWith(ONLY_WARNS);
+    }
+
+    public Sql withOutputs(List<String> outputs) {
+        var other = new Options(options.grace, options.idle, options.tick, outputs, options.partitions);
+        return new Sql(text, file, firstLine, keepsLines, other, checks);
+    }
+
+    /** Returns the views that are seeds of dbt. */
+    public List<String> seeds() {
+        return SqlFile.split(text).stream()
+                .filter(part -> part.relation() != null && !part.path().endsWith(".sql"))
+                .map(SqlFile::view)
+                .toList();
+    }
+
+    /** Returns the model or seed of dbt that has a line of the text, such as {@code model orders}. */
+    public Optional<String> nodeAt(int line) {
+        return partAt(line)
+                .filter(part -> part.relation() != null)
+                .map(part -> (part.path().endsWith(".sql") ? "model " : "seed ") + part.view());
+    }
+
+    private Optional<SqlFile> partAt(int line) {
+        return SqlFile.split(text).stream()
+                .filter(part -> part.firstLine() <= line)
+                .reduce((earlier, later) -> later);
+    }
+
     /**
      * Returns a place as {@code file:line}.
      *
      * @param line in the text, from 1; 0 if it is not known
      */
     public Term at(int line) {
-        List<SqlFile> parts = Files.isDirectory(file) ? SqlFile.split(text) : List.of();
-        return parts.stream()
-                .filter(part -> part.firstLine() <= line)
-                .reduce((earlier, later) -> later)
-                .map(part -> Term.line(file.resolve(part.path()), line - part.firstLine() + 1))
+        return partAt(line)
+                .filter(_ -> Files.isDirectory(file))
+                .map(part -> Term.line(file.resolve(part.path()).normalize(), line - part.firstLine() + 1))
                 .orElseGet(() -> Term.line(file, keepsLines && line > 0 ? firstLine + line - 1 : firstLine));
     }
 }

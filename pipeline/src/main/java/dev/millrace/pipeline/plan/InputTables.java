@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 
 /** The tables of a pipeline that no query writes: those of sources, of jobs in Java, and of other programs. Asks each source once. */
 final class InputTables {
@@ -40,6 +41,7 @@ final class InputTables {
     private final List<QuerySource> sources;
     private final Collection<PlannedJob> javaJobs;
     private final Map<Place, List<DescribedTopic>> described = new HashMap<>();
+    private @Nullable Map<String, Place> knownWriters;
 
     InputTables(Pipeline pipeline, Ends ends, Collection<PlannedJob> javaJobs, Descriptions descriptions) {
         this.pipeline = pipeline;
@@ -50,12 +52,16 @@ final class InputTables {
 
     /** Returns the writer of each topic. */
     Map<String, Place> writers() {
+        if (knownWriters != null) {
+            return knownWriters;
+        }
         Map<String, Place> writers = new LinkedHashMap<>();
         sources.forEach(source -> topicsOf(source).forEach(topic -> writers.put(topic, source.place())));
         for (PlannedJob job : javaJobs) {
             Place place = pipeline.places().place("jobs", job.config().name());
             new TreeSet<>(job.inspection().topics().outputs()).forEach(topic -> writers.put(topic, place));
         }
+        knownWriters = writers;
         return writers;
     }
 

@@ -6,16 +6,16 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.rows.contract.end.Topics;
-import dev.millrace.sql.plan.Query;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.regex.PatternSyntaxException;
 
 /** Decides which views get a topic, and refuses the readers of the others. */
 final class Outputs {
@@ -25,6 +25,9 @@ final class Outputs {
 
     private final Pipeline pipeline;
     private final List<Reader> readers = new ArrayList<>();
+
+    /** The regular expressions by which they read topics, also those of other programs. */
+    private final List<Pattern> subscriptions = new ArrayList<>();
 
     /** The job of each view without a topic. */
     private final Map<String, String> hidden = new LinkedHashMap<>();
@@ -41,11 +44,18 @@ final class Outputs {
             Place place = pipeline.places().place("jobs", job.config().name());
             addReaders(place, job.inspection().topics().inputs());
             addReaders(place, job.inspection().topics().global());
+            subscriptions.addAll(job.inspection().topics().inputPatterns());
         }
     }
 
     private void addSubscription(Place place, Map<String, String> config) {
         addReaders(place, ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS)));
+        try {
+            subscriptions.add(Pattern.compile(config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "(?!)")
+                    .strip()));
+        } catch (PatternSyntaxException e) {
+            subscriptions.add(Pattern.compile(".*")); // The sink's validation reports it.
+        }
     }
 
     private void addReaders(Place place, Collection<String> names) {
@@ -58,24 +68,29 @@ final class Outputs {
      * @param patterns its key {@code outputs}
      * @throws PipelineException if a pattern matches no view
      */
-    List<Query> select(String job, List<String> patterns, List<Query> views) {
-        List<String> names = views.stream().map(Query::name).toList();
+    Set<String> select(String job, List<String> patterns, List<String> names) {
+        Set<String> selected = new HashSet<>();
         for (String pattern : patterns) {
-            if (names.stream().noneMatch(Pattern.compile(Topics.glob(pattern)).asMatchPredicate())) {
+            List<String> matching = names.stream()
+                    .filter(Pattern.compile(Topics.glob(pattern)).asMatchPredicate())
+                    .toList();
+            selected.addAll(matching);
+            if (matching.isEmpty()) {
                 throw pipeline.places()
                         .place("jobs", job, "outputs")
                         .error("no view matches '" + pattern + "'" + Hints.didYouMean(pattern, names)
                                 + ": correct it, or remove it");
             }
         }
-        Pattern selected = Pattern.compile(
-                patterns.isEmpty()
-                        ? "(?s).*"
-                        : patterns.stream().map(Topics::glob).collect(Collectors.joining("|")));
-        names.stream().filter(selected.asMatchPredicate().negate()).forEach(name -> hidden.put(name, job));
-        return views.stream()
-                .filter(view -> selected.matcher(view.name()).matches())
-                .toList();
+        names.stream().filter(name -> !selected.contains(name)).forEach(name -> hidden.put(name, job));
+        return selected;
+    }
+
+    /** Returns whether a sink or a job in Java reads a topic by its name or a pattern. */
+    boolean isNamed(String topic) {
+        return readers.stream().anyMatch(reader -> reader.topics.matcher(topic).matches())
+                || subscriptions.stream()
+                        .anyMatch(pattern -> pattern.matcher(topic).matches());
     }
 
     /** Returns the views without a topic, of the jobs so far. */

@@ -72,6 +72,11 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         if (!sql.checks().isEmpty()) {
             settings.put(ChecksQuery.NAMES, String.join(",", sql.checks().keySet()));
         }
+        sql.checks().forEach((check, query) -> {
+            if (query.onlyWarns()) {
+                settings.merge(ChecksQuery.WARNINGS, check, (earlier, later) -> earlier + "," + later);
+            }
+        });
         return of(
                 pipeline,
                 JobConfig.of(pipeline, name, SqlJob.CLASS, code.digests())

@@ -10,7 +10,6 @@ import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,7 +40,13 @@ public final class Planner {
         }
         boolean needsAll =
                 !typed.shortForm().isEmpty() || declaration.queries().stream().anyMatch(wanted);
-        Map<String, PlannedJob> jobs = jobs(typed, ends, needsAll ? job -> true : wanted, descriptions);
+        Map<String, PlannedJob> jobs = javaJobs(typed, needsAll ? job -> true : wanted);
+        if (needsAll && !declaration.queries().isEmpty()) {
+            // Queries may read the results of the jobs in Java.
+            var queries = SqlPlans.of(typed, new InputTables(typed, ends, jobs.values(), descriptions), jobs.values());
+            typed = queries.pipeline();
+            jobs = withQueries(typed, jobs, queries);
+        }
         Map<String, JobTopics> topics = new LinkedHashMap<>();
         jobs.forEach((name, job) -> topics.put(name, job.inspection().topics()));
         Pipeline pipeline = ShortForm.expand(typed, ends, topics);
@@ -52,9 +57,7 @@ public final class Planner {
         return plan;
     }
 
-    /** Returns the jobs in the order of the file. Those in Java are planned first, since queries may read their results. */
-    private static Map<String, PlannedJob> jobs(
-            Pipeline pipeline, Ends ends, Predicate<String> wanted, Descriptions descriptions) {
+    private static Map<String, PlannedJob> javaJobs(Pipeline pipeline, Predicate<String> wanted) {
         Map<String, PlannedJob> inJava = new LinkedHashMap<>();
         pipeline.jobs().forEach((name, job) -> {
             if (job.sql() == null && wanted.test(name)) {
@@ -64,16 +67,14 @@ public final class Planner {
                                 pipeline, name, withPlaceOfJob(pipeline, name, () -> JobCode.of(pipeline, name))));
             }
         });
-        List<String> names = pipeline.jobs().keySet().stream().filter(wanted).toList();
-        if (names.size() == inJava.size()) {
-            return inJava;
-        }
-        var queries = new SqlPlans(
-                pipeline,
-                new InputTables(pipeline, ends, inJava.values(), descriptions),
-                new Outputs(pipeline, inJava.values()));
+        return inJava;
+    }
+
+    /** Returns all jobs in the order of the file. */
+    private static Map<String, PlannedJob> withQueries(
+            Pipeline pipeline, Map<String, PlannedJob> inJava, SqlPlans queries) {
         Map<String, PlannedJob> jobs = new LinkedHashMap<>();
-        for (String name : names) {
+        for (String name : pipeline.jobs().keySet()) {
             PlannedJob job = inJava.get(name);
             jobs.put(
                     name,
@@ -82,11 +83,10 @@ public final class Planner {
                             : PlannedJob.of(
                                     pipeline,
                                     name,
-                                    queries.plan(name),
+                                    queries.json(name),
                                     queries.wholeTopics(name),
                                     queries.code(name).code()));
         }
-        queries.requireTopicsOfReaders();
         return jobs;
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.plan;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.pipeline.PipelineException;
@@ -19,10 +20,12 @@ import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.Query;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
+import dev.millrace.sql.plan.SqlFile;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.plan.UserFunction;
 import dev.millrace.sql.translate.QueryPlans;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
@@ -45,44 +50,105 @@ final class SqlPlans {
     private final Map<String, String> plans = new LinkedHashMap<>();
     private final Map<String, QueryCode> codes = new HashMap<>();
     private final Map<String, List<String>> wholeTopics = new HashMap<>();
-    private final List<Table> results = new ArrayList<>();
+    private final Map<String, Table> results = new LinkedHashMap<>();
+    private final Set<String> readTopics = new HashSet<>();
 
-    /** The jobs whose planning waits for that of another. */
-    private final Set<String> open = new HashSet<>();
+    /** The relation of each view of dbt, and the view of each relation. */
+    private final Map<String, String> relations = new HashMap<>();
 
-    SqlPlans(Pipeline pipeline, InputTables inputs, Outputs outputs) {
-        this.outputs = outputs;
+    private final Map<String, String> models = new HashMap<>();
+
+    /** The reason for each data test of dbt that can't be planned. */
+    private final Map<String, String> skippedTests = new TreeMap<>();
+
+    /** By the name of a refused job, and by those of its views. A reader fails with the same lines, which are shown once. */
+    private final Map<String, PipelineException> refusals = new LinkedHashMap<>();
+
+    /** The jobs whose planning has begun. Some may wait for that of another. */
+    private final Set<String> begun = new HashSet<>();
+
+    /** The names that a query can read, until a further job begins or ends. */
+    private @Nullable List<String> names;
+
+    private SqlPlans(Pipeline pipeline, InputTables inputs, Outputs outputs) {
         this.pipeline = pipeline;
         this.inputs = inputs;
+        this.outputs = outputs;
     }
 
     /**
-     * Returns a job's plan in its stored form.
+     * Plans all jobs in SQL. Only their plans show which models of dbt need a topic, so they are planned again if that is not all.
      *
-     * @throws PipelineException with the line of the first mistake of each view
+     * @throws PipelineException with the line of the first mistake of each view and check
      */
-    String plan(String job) {
-        String json = plans.get(job);
-        if (json == null) {
-            open.add(job);
-            json = plan(job, requireNonNull(pipeline.jobs().get(job)));
-            open.remove(job);
-            plans.put(job, json);
-            PlanJson.read(json).views().forEach(view -> results.add(view.result()));
-        }
-        return json;
+    static SqlPlans of(Pipeline pipeline, InputTables inputs, Collection<PlannedJob> javaJobs) {
+        var plans = new SqlPlans(pipeline, inputs, new Outputs(pipeline, javaJobs));
+        plans.planAll();
+        Pipeline settled = DbtDemand.withOutputs(
+                DbtDemand.withoutTests(pipeline, plans.skippedTests), plans.outputs, plans.readTopics);
+        return settled.jobs().equals(pipeline.jobs()) ? plans : of(settled, inputs, javaJobs);
     }
 
-    /** Refuses a sink or a job in Java that reads a view without a topic. Call it after all jobs are planned. */
-    void requireTopicsOfReaders() {
+    /** Returns the pipeline that the plans are for. */
+    Pipeline pipeline() {
+        return DbtDemand.withoutUnreadSeeds(pipeline, readTopics);
+    }
+
+    /** Returns a job's plan in its stored form. */
+    String json(String job) {
+        return requireNonNull(plans.get(job));
+    }
+
+    private void planAll() {
+        pipeline.jobs().forEach((name, job) -> {
+            if (job.sql() != null && !begun.contains(name)) {
+                plan(name);
+            }
+        });
+        if (!refusals.isEmpty()) {
+            throw PipelineException.all(refusals.values());
+        }
         Set<String> known = new HashSet<>(inputs.topicsByName().keySet());
         known.addAll(pipeline.jobs().keySet());
         pipeline.shortForm().sources().forEach(source -> known.add(source.name()));
-        results.forEach(result -> known.add(result.topic()));
+        known.addAll(results.keySet());
         outputs.requireTopicsOfReaders(known);
     }
 
-    /** See {@link SqlJob#wholeTopics}. Call it after {@link #plan(String)}. */
+    private void plan(String name) {
+        Pipeline.Job job = requireNonNull(pipeline.jobs().get(name));
+        Sql sql = requireNonNull(job.sql());
+        begun.add(name);
+        names = null;
+        try {
+            plan(name, job).ifPresent(json -> {
+                plans.put(name, json);
+                QueryPlan plan = PlanJson.read(json);
+                plan.views().forEach(view -> results.put(view.result().topic(), view.result()));
+                plan.tables().forEach(table -> readTopics.add(table.topic()));
+            });
+        } catch (PipelineException e) {
+            refusals.put(name, e);
+            if (!sql.hasPrivateResults()) {
+                viewsOfRefused(name, sql).forEach(view -> refusals.putIfAbsent(view, e));
+            }
+        }
+        SqlFile.relationsIn(sql.text()).forEach((view, relation) -> {
+            relations.put(view, relation);
+            models.put(relation, view);
+        });
+        names = null;
+    }
+
+    private static List<String> viewsOfRefused(String job, Sql sql) {
+        try {
+            return QueryPlanners.get().names(sql.text(), job);
+        } catch (SqlException causeOfRefusal) {
+            return List.of();
+        }
+    }
+
+    /** See {@link SqlJob#wholeTopics}. */
     List<String> wholeTopics(String job) {
         return wholeTopics.getOrDefault(job, List.of());
     }
@@ -91,7 +157,8 @@ final class SqlPlans {
         return codes.computeIfAbsent(job, name -> QueryCode.of(pipeline, name));
     }
 
-    private String plan(String name, Pipeline.Job job) {
+    /** Returns nothing for checks that are all skipped. */
+    private Optional<String> plan(String name, Pipeline.Job job) {
         Sql sql = requireNonNull(job.sql());
         boolean isOfChecks = !sql.checks().isEmpty();
         Place place =
@@ -109,9 +176,10 @@ final class SqlPlans {
         QueryPlan former = stored == null ? null : PlanJson.read(stored.json());
         var catalog = new JobCatalog(code(name), job.config(), former == null ? List.of() : former.tables());
         try {
-            List<Query> queries = isOfChecks
-                    ? List.of(checks(sql, catalog))
-                    : outputs.select(name, options.outputs(), queries(name, sql.text(), catalog));
+            List<Query> queries = isOfChecks ? checks(sql, catalog) : views(name, sql, catalog);
+            if (queries.isEmpty()) {
+                return Optional.empty();
+            }
             queries.forEach(this::requireOwnTopic);
             QueryPlan plan = QueryPlans.of(queries, topic -> topic, graceMs, options.partitions());
             String json = SqlJob.json(plan);
@@ -123,9 +191,9 @@ final class SqlPlans {
                     || inputs.recomputes()
                     || !JavaFunctions.versionIn(json).equals(JavaFunctions.versionIn(stored.json()))
                     || stored.json().equals(json)) {
-                return json;
+                return Optional.of(json);
             }
-            return standsFor(stored.text(), former, plan, name, sql, catalog) ? stored.json() : json;
+            return Optional.of(standsFor(stored.text(), former, plan, name, sql, catalog) ? stored.json() : json);
         } catch (SqlException e) {
             throw refusal(e, sql, place, catalog);
         }
@@ -133,38 +201,63 @@ final class SqlPlans {
 
     private static PipelineException refusal(SqlException mistakes, Sql sql, Place place, JobCatalog catalog) {
         List<Text> lines = mistakes.all().stream()
-                .map(each -> Text.of(sql.at(each.line()), ": " + place + ": ", each, catalog.advice(each)))
+                .map(each -> Text.of(
+                        sql.at(each.line()),
+                        ": " + sql.nodeAt(each.line()).orElse(place.toString()) + ": ",
+                        each,
+                        catalog.advice(each)))
                 .toList();
         return lines.size() == 1 ? new PipelineException(lines.get(0), mistakes) : new PipelineException(lines);
     }
 
-    private Query checks(Sql section, JobCatalog catalog) {
+    /** Returns the views that get a topic. The mistakes of others count only if they keep one of these from being planned. */
+    private List<Query> views(String job, Sql sql, JobCatalog catalog) {
+        List<String> patterns = sql.options().outputs();
+        Predicate<String> isOutput = patterns.isEmpty()
+                ? view -> true
+                : outputs.select(job, patterns, QueryPlanners.get().names(sql.text(), job))::contains;
+        return queries(job, sql.text(), catalog, isOutput);
+    }
+
+    /** Returns one query for all checks. A data test of dbt is skipped where a check in the file is refused. */
+    private List<Query> checks(Sql section, JobCatalog catalog) {
         List<Query> checks = new ArrayList<>();
+        List<PipelineException> refused = new ArrayList<>();
         section.checks().forEach((name, sql) -> {
             try {
                 // The planner keeps a result's name from the tables, and a check may be named after its table.
-                List<Query> statements = queries(ChecksQuery.title(name), sql.text(), catalog);
+                List<Query> statements = queries(ChecksQuery.title(name), sql.text(), catalog, view -> true);
                 if (statements.size() > 1) {
                     throw new SqlException("a check is one query: use WITH in place of views");
                 }
                 checks.add(new Query(name, 1, statements.get(0).root()));
             } catch (SqlException e) {
-                throw refusal(e, sql, pipeline.places().place(Pipeline.CHECKS, name), catalog);
+                if (sql.isDataTest()) {
+                    skippedTests.put(name, String.valueOf(e.getMessage()));
+                } else {
+                    refused.add(refusal(e, sql, pipeline.places().place(Pipeline.CHECKS, name), catalog));
+                }
+            } catch (PipelineException ofInput) {
+                refused.add(ofInput);
             }
         });
-        return ChecksQuery.of(pipeline.name() + "-" + Pipeline.CHECKS, checks);
+        if (!refused.isEmpty()) {
+            throw PipelineException.all(refused);
+        }
+        return checks.isEmpty() ? checks : List.of(ChecksQuery.of(pipeline.name() + "-" + Pipeline.CHECKS, checks));
     }
 
     /** The former types hold if the query takes them. It may be new, and made for a column that has lost its text. */
-    private List<Query> queries(String job, String text, JobCatalog catalog) {
+    private List<Query> queries(String job, String text, JobCatalog catalog, Predicate<String> wanted) {
         try {
-            return QueryPlanners.get().plan(text, job, catalog);
+            return QueryPlanners.get().plan(text, job, catalog, wanted);
         } catch (SqlException withFormerTypes) {
             if (catalog.before.isEmpty()) {
                 throw withFormerTypes;
             }
             try {
-                return QueryPlanners.get().plan(text, job, new JobCatalog(catalog.code, catalog.config, List.of()));
+                var present = new JobCatalog(catalog.code, catalog.config, List.of());
+                return QueryPlanners.get().plan(text, job, present, wanted);
             } catch (SqlException withPresentTypes) {
                 throw withFormerTypes;
             }
@@ -197,15 +290,11 @@ final class SqlPlans {
                     .at(query.line());
         }
         Place writer = inputs.writers().get(topic);
-        if (writer != null || result(topic).isPresent()) {
+        if (writer != null || results.containsKey(topic)) {
             throw new SqlException((writer == null ? "another query" : writer) + " writes the topic " + topic
                             + " too: rename one of them")
                     .at(query.line());
         }
-    }
-
-    private Optional<Table> result(String topic) {
-        return results.stream().filter(result -> result.topic().equals(topic)).findFirst();
     }
 
     private final class JobCatalog implements Catalog {
@@ -225,14 +314,18 @@ final class SqlPlans {
 
         @Override
         public List<String> names() {
-            return Stream.of(
-                            topics.keySet().stream(),
-                            results.stream().map(Table::name),
-                            laterJobs(),
-                            outputs.hidden().stream())
-                    .flatMap(names -> names)
-                    .distinct()
-                    .toList();
+            if (names == null) {
+                names = Stream.of(topics.keySet(), results.keySet(), laterJobs(), outputs.hidden(), refusals.keySet())
+                        .flatMap(Collection::stream)
+                        .distinct()
+                        .toList();
+            }
+            return names;
+        }
+
+        @Override
+        public Optional<String> model(String relation) {
+            return Optional.ofNullable(models.get(relation));
         }
 
         @Override
@@ -240,7 +333,8 @@ final class SqlPlans {
             if (origins == null) {
                 origins = inputs.origins();
             }
-            return origins.getOrDefault(name, name.substring(name.lastIndexOf('.') + 1));
+            String ofView = topics.containsKey(name) ? null : relations.get(name);
+            return origins.getOrDefault(name, requireNonNullElse(ofView, name.substring(name.lastIndexOf('.') + 1)));
         }
 
         @Override
@@ -248,12 +342,13 @@ final class SqlPlans {
             return code.functions().apply(name);
         }
 
-        private Stream<String> laterJobs() {
+        private List<String> laterJobs() {
             return pipeline.jobs().entrySet().stream()
                     .filter(job -> job.getValue().sql() != null
                             && !job.getValue().sql().hasPrivateResults())
                     .map(Map.Entry::getKey)
-                    .filter(job -> !plans.containsKey(job) && !open.contains(job));
+                    .filter(job -> !begun.contains(job))
+                    .toList();
         }
 
         @Override
@@ -276,19 +371,21 @@ final class SqlPlans {
         }
 
         private Table describe(String name) {
-            if (laterJobs().anyMatch(name::equals) && !inputs.writers().containsKey(name)) {
+            if (laterJobs().contains(name) && !inputs.writers().containsKey(name)) {
                 plan(name);
             }
-            return result(name).orElseGet(() -> {
-                String topic = topics.get(name);
-                if (topic == null && outputs.hidden().contains(name)) {
-                    throw new SqlException(outputs.refusal(name));
-                } else if (topic == null) {
-                    throw new SqlException(
-                            "job " + name + " has no view of that name: read one of its views, in a job below it");
-                }
+            String topic = topics.get(name);
+            if (results.containsKey(name)) {
+                return results.get(name);
+            } else if (topic != null) {
                 return inputs.table(topic, config, before);
-            });
+            } else if (refusals.containsKey(name)) {
+                throw refusals.get(name);
+            }
+            throw new SqlException(
+                    outputs.hidden().contains(name)
+                            ? outputs.refusal(name)
+                            : "job " + name + " has no view of that name: read one of its views, in a job below it");
         }
     }
 }

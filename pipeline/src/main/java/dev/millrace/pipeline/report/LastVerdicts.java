@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
  * The verdicts at the end of a run.
  *
  * @param failedChecks a line for each, with its first rows
+ * @param checkWarnings the same for the checks that only warn
  */
-public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks) {
+public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks, List<String> checkWarnings) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastVerdicts.class);
 
@@ -82,9 +83,16 @@ public record LastVerdicts(List<TableVerdict> tables, List<String> failedChecks)
     }
 
     private static LastVerdicts of(RunningWorker worker, Map<String, List<Problem>> atEnd, Stream<Problem> found) {
+        List<Problem> checks =
+                found.filter(problem -> problem.code() == Code.FAILED_CHECK).toList();
         return new LastVerdicts(
                 Verdicts.tablesOf(worker, worker.localDeployment(), atEnd, System.currentTimeMillis()),
-                found.filter(problem -> problem.code() == Code.FAILED_CHECK)
+                checks.stream()
+                        .filter(check -> !check.isWarning())
+                        .map(Problem::toString)
+                        .toList(),
+                checks.stream()
+                        .filter(Problem::isWarning)
                         .map(Problem::toString)
                         .toList());
     }

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.report;
 
 import dev.millrace.pipeline.Plural;
+import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Progress;
 import java.util.ArrayList;
@@ -71,10 +72,14 @@ public record Outcome(
     }
 
     private Account withFindings(Account part) {
-        return part.withWarnings(findings.stream()
-                .filter(finding ->
-                        !finding.fails() && finding.part().equals(part.name()) && finding.kind() == part.kind())
-                .map(Finding::text)
-                .toList());
+        List<String> ofChecks = part.name().equals(Pipeline.CHECKS) ? verdicts.checkWarnings() : List.of();
+        return part.withWarnings(ofChecks.stream()
+                        .filter(line -> !part.warnings().contains(line))
+                        .toList())
+                .withWarnings(findings.stream()
+                        .filter(finding ->
+                                !finding.fails() && finding.part().equals(part.name()) && finding.kind() == part.kind())
+                        .map(Finding::text)
+                        .toList());
     }
 }

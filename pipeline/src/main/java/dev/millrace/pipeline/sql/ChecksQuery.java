@@ -30,6 +30,9 @@ public final class ChecksQuery {
     /** The job's setting with the names of its checks. */
     public static final String NAMES = "checks";
 
+    /** The job's setting with the names of those whose rows are a warning, and no trouble. */
+    public static final String WARNINGS = "warning.checks";
+
     private static final List<String> COLUMNS = List.of("name", "failures", "example");
     private static final int EXAMPLES_MAX = 5;
     private static final String EXAMPLE_CHARS_MAX = "300";

@@ -31,7 +31,7 @@ public record DescribedTopic(
         this(topic, columns, key, null);
     }
 
-    DescribedTopic from(@Nullable String table) {
+    public DescribedTopic from(@Nullable String table) {
         return new DescribedTopic(topic, columns, key, table);
     }
 

@@ -65,6 +65,9 @@ final class Causes {
     }
 
     void add(Problem found) {
+        if (found.code() == Code.FAILED_CHECK && found.isWarning()) {
+            return;
+        }
         String subject = found.subject() == null ? "" : found.subject().name();
         String refill = found.code().isLoss() ? topics.refill().apply(subject) : null;
         if (found.code() == Code.LOST_BEGINNING && refill == null) {

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.verdict;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.sql.ChecksQuery;
@@ -31,6 +32,7 @@ public final class CheckResults implements AutoCloseable {
             String check, @Nullable Long failures, @Nullable String example) {}
 
     private final List<String> checks;
+    private final List<String> warnings;
     private final String topic;
     private final Deserializer<@Nullable Object[]> values;
     private final BoundedReader reader;
@@ -44,12 +46,13 @@ public final class CheckResults implements AutoCloseable {
                 .get(0)
                 .result();
         this.checks = ChecksQuery.namesIn(connector);
+        this.warnings = ConnectorDefinition.list(job.settings().get(ChecksQuery.WARNINGS));
         this.topic = result.topic();
         this.values = SqlJob.rowsOn(worker, job.config()).resultRows(result).deserializer();
         this.reader = worker.worker().committedReader();
     }
 
-    /** Returns the failed checks of a connector; none unless it is the job of a pipeline's checks. Waits for the brokers. */
+    /** Returns the failed checks of a connector, some of which may be warnings; none unless it is the job of a pipeline's checks. Waits for the brokers. */
     public static List<Problem> read(ConnectWorker worker, Map<String, String> connector) {
         if (ChecksQuery.namesIn(connector).isEmpty()) {
             return List.of();
@@ -68,13 +71,12 @@ public final class CheckResults implements AutoCloseable {
         Map<String, Problem> failed = new TreeMap<>();
         for (Row row : rows.values()) {
             if (row.failures != null && row.failures > 0) {
-                failed.put(
-                        row.check,
-                        Code.FAILED_CHECK.of(
-                                "{} has {}: {}",
-                                Term.table(ChecksQuery.title(row.check)),
-                                Plural.of(row.failures, "row"),
-                                examplesOf(row.check)));
+                Problem problem = Code.FAILED_CHECK.of(
+                        "{} has {}: {}",
+                        Term.table(ChecksQuery.title(row.check)),
+                        Plural.of(row.failures, "row"),
+                        examplesOf(row.check));
+                failed.put(row.check, warnings.contains(row.check) ? problem.asWarning() : problem);
             }
         }
         return List.copyOf(failed.values());

@@ -58,6 +58,10 @@ class DocumentationTest {
         for (String name : List.of("sales.sql", "tests.yaml")) {
             Files.copy(STARTER.resolve(name + ".txt"), folder.resolve(name));
         }
+        for (String name : List.of("target/manifest.json", "seeds/regions.csv")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.copy(ROOT.resolve("examples/dbt-project").resolve(name), folder.resolve(name));
+        }
         Path file = Files.writeString(folder.resolve("pipeline.yaml"), yaml);
         Declaration typed = new DeclarationReader(
                         List.of(ROOT.resolve("config/layouts")), Map.of(), Map.of("data.dir", folder.toString()))
@@ -83,6 +87,11 @@ class DocumentationTest {
                 new Column("customer", SqlType.of(ValueType.INT64)),
                 new Column("customer_id", SqlType.of(ValueType.INT64)));
         List<Column> ofCustomers = List.of(columns.get(0), new Column("country", SqlType.of(ValueType.STRING)));
+        if (request.config().getOrDefault("topic", "").endsWith("-seed-regions")) {
+            var region = new Column("region", SqlType.of(ValueType.STRING));
+            return List.of(
+                    new DescribedTopic(request.config().get("topic"), List.of(ofCustomers.get(1), region), null));
+        }
         return ShortForm.topicsOf(request.config(), Bundled.ENDS).stream()
                 .flatMap(topics -> topics.isOne()
                         ? Stream.of(topics.start())

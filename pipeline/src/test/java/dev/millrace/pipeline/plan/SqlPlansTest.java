@@ -267,6 +267,13 @@ class SqlPlansTest {
         }
 
         @Test
+        void tells_how_to_compile_a_model_that_reads_itself() throws IOException {
+            write("log.sql", "TABLE \"shop\".\"marts\".\"log\"");
+
+            assertThatThrownBy(() -> query(JOB)).hasMessageContaining("dbt compile --full-refresh");
+        }
+
+        @Test
         void refuses_a_cycle() throws IOException {
             write("a.sql", "TABLE b");
             write("b.sql", "TABLE a");
@@ -645,6 +652,9 @@ class SqlPlansTest {
             {sql: TABLE orders, source: A.java}                    | jobs.q.source: sql is set too
             {class: A, grace: 1m}                                  | jobs.q.grace: is for a job with sql
             {sql: TABLE orders, grace: soon}                       | jobs.q.grace: is no length of time
+            {sql: TABLE orders; TABLE orders}                      | one of several queries has no name
+            {sql: TABLE orders, dbt: manifest.json}                | jobs.q.sql: dbt is set too
+            {dbt: manifest.json}                                   | jobs.q.dbt: no file
             {sql: TABLE orders, tick: hourly}                      | jobs.q.tick: is no length of time
             {sql: TABLE orders, tick: 0s}                          | choose 1s or more
             {class: A, outputs: a}                                 | jobs.q.outputs: is for a job with sql

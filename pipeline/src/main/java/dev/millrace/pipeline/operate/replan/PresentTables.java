@@ -5,12 +5,14 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
+import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.SqlFile;
 import dev.millrace.sql.plan.Table;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +30,7 @@ public final class PresentTables {
     private final List<DeployedPart> parts;
     private final Descriptions descriptions;
     private final Map<String, List<DescribedTopic>> bySource = new HashMap<>();
+    private final Map<Map<String, String>, List<DescribedTopic>> byQuery = new HashMap<>();
 
     /** @param parts those of all pipelines */
     public PresentTables(ConnectWorker worker, List<DeployedPart> parts) {
@@ -71,17 +74,23 @@ public final class PresentTables {
         }
         DeployedPart writer = writers.get(0);
         if (JobConfig.isQuery(writer.config())) {
-            List<DescribedTopic> results = StoredQuery.in(configs.apply(writer)).stream()
-                    .flatMap(query -> PlanJson.read(query.json()).views().stream())
-                    .map(view -> DescribedTopic.of(view.result()))
-                    .toList();
-            return inputAmong(results, planned, null);
+            return inputAmong(byQuery.computeIfAbsent(configs.apply(writer), PresentTables::resultsOf), planned, null);
         }
         boolean isDescribed = writers.size() == 1 && worker.worker().plugins().has(writer.config(), Trait.DATABASE);
         return inputAmong(
                 isDescribed ? bySource.computeIfAbsent(writer.connector(), first -> describe(writer)) : List.of(),
                 planned,
                 writer);
+    }
+
+    /** The origin of a view is its relation in dbt. */
+    private static List<DescribedTopic> resultsOf(Map<String, String> job) {
+        Map<String, String> relations = SqlFile.relationsIn(job.getOrDefault(SqlJob.TEXT_SETTING, ""));
+        return StoredQuery.in(job).stream()
+                .flatMap(query -> PlanJson.read(query.json()).views().stream())
+                .map(view -> DescribedTopic.of(view.result())
+                        .from(relations.get(view.result().name())))
+                .toList();
     }
 
     private List<DescribedTopic> describe(DeployedPart source) {

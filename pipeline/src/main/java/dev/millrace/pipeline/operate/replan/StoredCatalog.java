@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ final class StoredCatalog implements Catalog {
 
     private final Map<String, Table> tables = new LinkedHashMap<>();
     private final Map<String, String> origins = new HashMap<>();
+    private final Map<String, String> models = new HashMap<>();
+    private final List<String> names;
     private final Function<String, List<UserFunction>> functions;
 
     StoredCatalog(PlanFit fit, Function<String, List<UserFunction>> functions) {
@@ -29,12 +32,16 @@ final class StoredCatalog implements Catalog {
                 Table table = withTrustedKey(input.table(), planned, writer);
                 tables.put(planned.topic(), table);
                 origins.compute(planned.topic(), (topic, none) -> input.origin());
+                if (writer == null && input.origin() != null) {
+                    models.put(input.origin(), planned.topic());
+                }
                 // A source with one topic also stands for that.
                 if (writer != null && writer.claims().equals(List.of(planned.topic()))) {
                     tables.putIfAbsent(writer.connector().replaceFirst("^\\Q" + writer.pipeline() + "-\\E", ""), table);
                 }
             }
         }
+        this.names = List.copyOf(tables.keySet());
     }
 
     /** A source's transformations may change the columns of a key. Only the pipeline's file tells which. */
@@ -47,12 +54,17 @@ final class StoredCatalog implements Catalog {
 
     @Override
     public List<String> names() {
-        return List.copyOf(tables.keySet());
+        return names;
     }
 
     @Override
     public String origin(String name) {
         return origins.getOrDefault(name, name.substring(name.lastIndexOf('.') + 1));
+    }
+
+    @Override
+    public Optional<String> model(String relation) {
+        return Optional.ofNullable(models.get(relation));
     }
 
     @Override

@@ -374,7 +374,8 @@ public final class ShortForm {
                 pipeline.hook(),
                 pipeline.staleMs(),
                 division.result(),
-                jobOutputs.warnings());
+                Stream.concat(pipeline.warnings().stream(), jobOutputs.warnings().stream())
+                        .toList());
     }
 
     /** Lets a query name a sink's database as the sink does. */

@@ -99,7 +99,7 @@ final class Wiring {
                 .filter(Topics::isOne)
                 .distinct()
                 .toList();
-        List<Topics> topics = written.stream()
+        List<Topics> topics = withoutSeeds(written).stream()
                 .filter(topic -> read.stream().noneMatch(input -> topic.isOne() && input.includes(topic.start())))
                 .toList();
         if (topics.isEmpty()) {
@@ -126,7 +126,7 @@ final class Wiring {
             if (writer.get().known().isEmpty()) {
                 throw place.error("the topics of " + writer.get().place() + " are not known: name them instead");
             }
-            return writer.get().known();
+            return withoutSeeds(writer.get().known());
         }
         if (name.contains("*")) {
             return matching(name, place);
@@ -135,6 +135,16 @@ final class Wiring {
             throw place.error("no source or topic '" + name + "'" + remedy(name, sourceNames()));
         }
         return List.of(Subscription.named(name, written));
+    }
+
+    /** A seed of dbt has a topic for its tests. A sink gets it only by its name or a pattern. */
+    private List<Topics> withoutSeeds(List<Topics> topics) {
+        Set<String> seeds = pipeline.jobs().values().stream()
+                .flatMap(job -> job.sql() == null ? Stream.empty() : job.sql().seeds().stream())
+                .collect(Collectors.toSet());
+        return topics.stream()
+                .filter(topic -> !seeds.contains(topic.toString()))
+                .toList();
     }
 
     private List<Topics> matching(String glob, Place place) {

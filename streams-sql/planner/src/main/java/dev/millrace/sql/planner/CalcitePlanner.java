@@ -27,7 +27,7 @@ public final class CalcitePlanner implements QueryPlanner {
 
     @Override
     public List<Query> plan(String sql, String name, Catalog catalog, Predicate<String> wanted) {
-        Queries queries = new Queries(catalog);
+        Queries queries = new Queries(catalog, SqlFile.relationsIn(sql));
         Function<Statement, Query> planning =
                 statement -> queries.plan(statement, Objects.requireNonNullElse(statement.view(), name));
         return each(sql, queries, wanted, planning).stream()
@@ -36,8 +36,16 @@ public final class CalcitePlanner implements QueryPlanner {
     }
 
     @Override
+    public List<String> names(String sql, String name) {
+        List<String> names = new ArrayList<>();
+        Statement.parse(sql, (view, mistake) -> names.add(view.isEmpty() ? name : view))
+                .forEach(statement -> names.add(Objects.requireNonNullElse(statement.view(), name)));
+        return names;
+    }
+
+    @Override
     public OrderedQuery planOrdered(String sql, Catalog catalog) {
-        Queries queries = new Queries(catalog);
+        Queries queries = new Queries(catalog, SqlFile.relationsIn(sql));
         List<OrderedQuery> planned = each(sql, queries, view -> true, queries::planOrdered);
         return planned.get(planned.size() - 1);
     }
@@ -46,11 +54,11 @@ public final class CalcitePlanner implements QueryPlanner {
             String sql, Queries queries, Predicate<String> wanted, Function<Statement, T> planning) {
         List<T> planned = new ArrayList<>();
         Set<SqlException> mistakes = new LinkedHashSet<>();
+        List<String> refusedViews = new ArrayList<>();
         BiConsumer<String, SqlException> refused = (view, mistake) -> {
             queries.refuse(view, mistake);
-            if (view.isEmpty() || wanted.test(view)) {
-                mistakes.add(mistake);
-            }
+            mistakes.add(mistake);
+            refusedViews.add(view);
         };
         Consumer<Statement> attempt = statement -> {
             String view = Objects.requireNonNullElse(statement.view(), "");
@@ -73,7 +81,7 @@ public final class CalcitePlanner implements QueryPlanner {
                 .sorted(Comparator.comparingInt(SqlException::line))
                 .map(e -> new SqlException(String.valueOf(e.getMessage()).replaceAll("\\R", " "), e.line(), e))
                 .toList();
-        if (!all.isEmpty()) {
+        if (refusedViews.stream().anyMatch(wanted.or(String::isEmpty))) {
             all.stream().skip(1).forEach(all.get(0)::addSuppressed);
             throw all.get(0);
         }

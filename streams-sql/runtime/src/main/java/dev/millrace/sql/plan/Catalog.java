@@ -1,6 +1,7 @@
 package dev.millrace.sql.plan;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The tables that a query may read, and the functions of its user. */
 public interface Catalog {
@@ -11,6 +12,11 @@ public interface Catalog {
     /** Returns the name that one of them has in its database, as {@code schema.table}. Without a schema, a query may write any. */
     default String origin(String name) {
         return "public." + name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    /** Returns the one of them that stands for a relation of dbt. It hides a table that dbt has built under that name. */
+    default Optional<String> model(String relation) {
+        return Optional.empty();
     }
 
     /**

@@ -52,9 +52,11 @@ final class Names {
     /**
      * Returns the tables that {@code schema.table} or {@code database.schema.table} can mean. The database counts only if a source has its name.
      *
+     * @param namesSource whether the first part of the written name is a source's
      * @param originOf gives a table's name with its schema, or without one if any fits
      */
-    static List<String> inSchema(String written, List<String> tables, Function<String, String> originOf) {
+    static List<String> inSchema(
+            String written, List<String> tables, boolean namesSource, Function<String, String> originOf) {
         List<String> parts = List.of(written.split("\\.", -1));
         if (parts.size() < 2 || parts.size() > 3) {
             return List.of();
@@ -62,7 +64,6 @@ final class Names {
         String table = parts.get(parts.size() - 1);
         String qualified = parts.get(parts.size() - 2) + "." + table;
         Predicate<String> isOfSource = name -> name.startsWith(parts.get(0) + ".");
-        boolean namesSource = tables.stream().anyMatch(isOfSource);
         List<String> candidates = tables.stream()
                 .distinct()
                 .filter(name -> !namesSource || isOfSource.test(name) || (parts.size() == 3 && !name.contains(".")))

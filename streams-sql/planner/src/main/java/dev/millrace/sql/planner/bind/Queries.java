@@ -20,8 +20,8 @@ import dev.millrace.sql.planner.syntax.Terms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,22 +56,33 @@ public final class Queries {
     private int recursions;
 
     private final Map<String, Table> tables = new HashMap<>();
-    private final Map<String, Node> views = new LinkedHashMap<>();
+    private final Map<String, Node> views = new HashMap<>();
+    private final Set<String> takenInLowerCase = new HashSet<>();
+    private final TableNames names;
     private final Map<String, SqlException> refused = new HashMap<>();
     private WaitingViews waiting = new WaitingViews(List.of(), view -> {});
 
     public Queries(Catalog catalog) {
+        this(catalog, Map.of());
+    }
+
+    /** @param relations those of the text's views, if it is a dbt project */
+    public Queries(Catalog catalog, Map<String, String> relations) {
         this.catalog = catalog;
+        this.names = new TableNames(
+                catalog, relations, view -> views.containsKey(view) || refused.containsKey(view) || waiting.has(view));
     }
 
     /** Plans a statement, which later ones can read by its name. */
     public Query plan(Statement statement, String name) {
-        if (views.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
+        if (takenInLowerCase.contains(name.toLowerCase(Locale.ROOT))) {
             throw new SqlException("two views are named '" + name + "': rename one");
         }
         Rows rows = bind(statement, name).as(name, statement.columns());
         Node root = new Nodes(variables).of(rows.relation(), rows.values(), Names.distinct(rows.names()));
         views.put(name, root);
+        takenInLowerCase.add(name.toLowerCase(Locale.ROOT));
+        names.addView(name);
         return new Query(name, statement.line(), root);
     }
 
@@ -86,21 +97,23 @@ public final class Queries {
         int width = rows.fields().size();
         List<Rank.Order> order = new ArrayList<>();
         shownOrder.forEach(by -> order.add(new Rank.Order(width + order.size(), by.descending(), by.nullsFirst())));
-        List<String> names = Names.distinct(concat(rows.names(), map(order, by -> "order")));
+        List<String> columns = Names.distinct(concat(rows.names(), map(order, by -> "order")));
         Node root =
-                new Nodes(variables).of(rows.relation(), concat(rows.values(), map(shownOrder, Order::value)), names);
+                new Nodes(variables).of(rows.relation(), concat(rows.values(), map(shownOrder, Order::value)), columns);
         return new OrderedQuery(new Query("query", statement.line(), root), width, order);
     }
 
     /** Passes each view to its planning, so that it can read all others. */
     public void inAnyOrder(List<Statement> statements, Consumer<Statement> planning) {
         waiting = new WaitingViews(statements, planning);
+        statements.forEach(view -> names.addView(Objects.requireNonNull(view.view())));
         waiting.planAll();
     }
 
     /** Notes a view that has a mistake. A statement that reads it fails with the same one. */
     public void refuse(String view, SqlException mistake) {
         refused.put(view, mistake);
+        names.addView(view);
     }
 
     /** Marks hinder the optimizer, so only a statement that needs them gets them. */
@@ -193,35 +206,9 @@ public final class Queries {
         if (!local.isEmpty()) {
             return local.get(0).getValue().get();
         }
-        List<String> own = concat(concat(views.keySet(), refused.keySet()), waiting.names());
-        List<String> view = Names.matching(written, own, name -> name);
-        if (!view.isEmpty()) {
-            return view(view.get(0)).as(view.get(0), List.of());
-        }
-        List<String> names = catalog.names();
-        List<String> whole = Names.matching(written, names, name -> name);
-        List<String> found =
-                whole.isEmpty() ? Names.matching(written, names, name -> Names.tail(name, written)) : whole;
-        if (!found.isEmpty()) {
-            return scan(single(written, found)).as(found.get(0), List.of());
-        }
-        List<String> inSchema =
-                Names.inSchema(written, concat(own, names), name -> own.contains(name) ? name : catalog.origin(name));
-        if (inSchema.isEmpty()) {
-            throw Names.unknown(
-                    "table",
-                    written,
-                    concat(concat(scope.queries().keySet(), own), map(names, name -> Names.tail(name, written))));
-        }
-        String name = single(written, inSchema);
-        return (own.contains(name) ? view(name) : scan(name)).as(written, List.of());
-    }
-
-    private static String single(String written, List<String> found) {
-        if (found.size() > 1) {
-            throw new SqlException("the table '" + written + "' is ambiguous: write " + String.join(" or ", found));
-        }
-        return found.get(0);
+        TableNames.Found found =
+                names.find(written, statementName, scope.queries().keySet());
+        return (found.isView() ? view(found.name()) : scan(found.name())).as(found.alias(), List.of());
     }
 
     private Rows view(String name) {
