@@ -244,7 +244,9 @@ final class Inspection implements AutoCloseable {
         for (DeployedPart part : tables.isEmpty() ? pipeline.selected() : List.<DeployedPart>of()) {
             var findings = new Findings(part);
             if (!ChecksQuery.namesIn(part.config()).isEmpty() && planFits(part, findings)) {
-                CheckResults.read(worker, part.config()).forEach(findings::onFailedCheck);
+                CheckResults.read(worker, part.config()).stream()
+                        .filter(check -> !check.isWarning())
+                        .forEach(findings::onFailedCheck);
             }
             if (!findings.agree()) {
                 failed.add(findings);
