@@ -16,6 +16,7 @@ import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.translate.QueryPlans;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,13 +55,24 @@ public final class ChecksQuery {
     /** Returns the tables that each check of a plan reads, by its title. */
     static Map<String, List<Table>> inputsIn(QueryPlan plan, List<String> names) {
         QueryPlan.View all = plan.views().get(0);
+        Map<String, Node> rows = new HashMap<>();
+        all.root().inputs().forEach(input -> collectChecks(input, rows));
         Map<String, List<Table>> inputs = new LinkedHashMap<>();
         // Both are settings, which may have been edited apart.
-        for (int i = 0; i < Math.min(names.size(), all.root().inputs().size() / 2); i++) {
-            inputs.put(
-                    title(names.get(i)), QueryPlans.tablesOf(all.root().inputs().get(2 * i + 1)));
+        for (String name : names.stream().filter(rows::containsKey).toList()) {
+            var view = new QueryPlan.View(all.result(), rows.get(name));
+            inputs.put(title(name), new QueryPlan(List.of(view), null, 1).tables());
         }
         return inputs;
+    }
+
+    /** Finds the nodes that put a check's name before its rows. In the plans of earlier releases, they are the inputs of the root. */
+    private static void collectChecks(Node node, Map<String, Node> byName) {
+        if (node instanceof Node.Project project && project.values().getFirst() instanceof Expression.Literal name) {
+            byName.put(String.valueOf(name.text()), node);
+        } else {
+            node.inputs().forEach(input -> collectChecks(input, byName));
+        }
     }
 
     /** Plans the text of the checks' job, in which each check follows a comment with its name. */
@@ -78,13 +90,37 @@ public final class ChecksQuery {
         return of(topic, checks);
     }
 
+    /** All checks share one count and one ranking, since a project may have hundreds, and each store has a topic. */
     public static Query of(String topic, List<Query> checks) {
+        var name = new Expression.Reference(0, SqlType.of(ValueType.STRING));
+        var example = new Expression.Reference(1, SqlType.of(ValueType.STRING));
+        var rows = new Node.Union(checks.stream().map(ChecksQuery::namedTexts).toList());
+        // A row without a text gives each check its group, also one that passes.
+        var blanks = new Node.Values(
+                rows.columns(),
+                checks.stream()
+                        .map(check -> List.of(text(check.name()), text(null)))
+                        .toList());
+        var failures = new Column("failures", SqlType.of(ValueType.INT64));
+        var counts = new Aggregate(
+                new Node.Union(List.of(rows, blanks)),
+                List.of(0),
+                List.of(new Aggregate.Call(Aggregate.Kind.COUNT, 1, false, null, failures, null)));
+        var byText = new Rank.Order(1, false, false);
+        var first = new Rank(rows, List.of(0), List.of(byText), Rank.Kind.ROW_NUMBER, 1, EXAMPLES_MAX, null);
+        Expression count = new Expression.Reference(1, failures.type());
+        Expression noCount = new Expression.Literal(null, failures.type());
         return new Query(
                 topic,
                 1,
-                new Node.Union(checks.stream()
-                        .flatMap(check -> summaries(check.name(), textsOf(check)))
-                        .toList()));
+                new Node.Union(List.of(
+                        new Node.Project(counts, List.of(name, count, text(null)), COLUMNS),
+                        new Node.Project(first, List.of(name, noCount, example), COLUMNS))));
+    }
+
+    private static Node namedTexts(Query check) {
+        Expression example = new Expression.Reference(0, SqlType.of(ValueType.STRING));
+        return new Node.Project(textsOf(check), List.of(text(check.name()), example), List.of("name", "example"));
     }
 
     /** Returns the rows of a check as texts. A row on which the check can't be computed is one of them, with its error. */
@@ -99,21 +135,6 @@ public final class ChecksQuery {
         List<Expression> pieces = Stream.concat(Stream.of(rowText(rows.columns())), ending.stream())
                 .toList();
         return new Node.Project(rows, List.of(Functions.call("concat", pieces)), List.of("example"));
-    }
-
-    /** Returns the number of a check's rows, and their first texts. */
-    private static Stream<Node> summaries(String check, Node texts) {
-        var failures = new Column("failures", SqlType.of(ValueType.INT64));
-        var count = new Aggregate(
-                texts, List.of(), List.of(new Aggregate.Call(Aggregate.Kind.COUNT, null, false, null, failures, null)));
-        var byText = new Rank.Order(0, false, false);
-        var first = new Rank(texts, List.of(), List.of(byText), Rank.Kind.ROW_NUMBER, 1, EXAMPLES_MAX, null);
-        Expression noCount = new Expression.Literal(null, failures.type());
-        Expression example = new Expression.Reference(0, SqlType.of(ValueType.STRING));
-        return Stream.of(
-                new Node.Project(
-                        count, List.of(text(check), new Expression.Reference(0, failures.type()), text(null)), COLUMNS),
-                new Node.Project(first, List.of(text(check), noCount, example), COLUMNS));
     }
 
     /** Returns the expression of a text such as {@code id=7, count=-1}. */

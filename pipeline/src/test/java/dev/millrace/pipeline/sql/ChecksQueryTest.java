@@ -3,8 +3,12 @@ package dev.millrace.pipeline.sql;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.process.FailureResponse;
@@ -14,7 +18,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +58,32 @@ class ChecksQueryTest {
         return results.values().stream()
                 .map(row -> row[0] + " " + (row[1] == null ? row[2] : row[1]))
                 .toList();
+    }
+
+    @Test
+    void a_check_of_an_empty_table_passes() {
+        start("SELECT id FROM stores WHERE id < 0");
+
+        tasks.flush(true);
+
+        assertThat(results.values()).map(row -> row[0] + " " + row[1]).containsExactlyInAnyOrder("ratio 0", "refund 0");
+    }
+
+    @Test
+    void the_tables_of_each_check_are_found_in_the_plan_of_an_earlier_release() {
+        List<Node> summaries = Stream.of("orders", "orders", "stores", "stores")
+                .<Node>map(table -> new Node.Project(
+                        new Node.Scan(TABLES.table(table)),
+                        List.of(new Expression.Literal("of_" + table, SqlType.of(ValueType.STRING))),
+                        List.of("name")))
+                .toList();
+        var plan =
+                new QueryPlan(List.of(new QueryPlan.View(TABLES.table("orders"), new Node.Union(summaries))), null, 1);
+
+        assertThat(ChecksQuery.inputsIn(plan, List.of("of_orders", "of_stores")))
+                .isEqualTo(Map.of(
+                        "check of_orders", List.of(TABLES.table("orders")),
+                        "check of_stores", List.of(TABLES.table("stores"))));
     }
 
     @ParameterizedTest
