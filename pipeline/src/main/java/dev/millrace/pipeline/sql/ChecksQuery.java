@@ -58,10 +58,13 @@ public final class ChecksQuery {
         Map<String, Node> rows = new HashMap<>();
         all.root().inputs().forEach(input -> collectChecks(input, rows));
         Map<String, List<Table>> inputs = new LinkedHashMap<>();
-        // Both are settings, which may have been edited apart.
-        for (String name : names.stream().filter(rows::containsKey).toList()) {
-            var view = new QueryPlan.View(all.result(), rows.get(name));
-            inputs.put(title(name), new QueryPlan(List.of(view), null, 1).tables());
+        for (String name : names) {
+            // Both are settings, which may have been edited apart.
+            Node check = rows.get(name);
+            if (check != null) {
+                var view = new QueryPlan.View(all.result(), check);
+                inputs.put(title(name), new QueryPlan(List.of(view), null, 1).tables());
+            }
         }
         return inputs;
     }
