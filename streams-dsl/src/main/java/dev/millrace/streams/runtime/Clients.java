@@ -39,6 +39,7 @@ public final class Clients {
 
     /** The default of Kafka's consumer. */
     private static final long MAX_POLL_INTERVAL_MS = 300_000;
+    private static final int OUTLINE_BYTES_MAX = 30 * 1024 * 1024;
 
     /**
      * A producer sleeps this long whenever it has looked up a coordinator, which a start does twice. The admin client keeps Kafka's default of
@@ -248,6 +249,9 @@ public final class Clients {
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
         config.put(ProducerConfig.ACKS_CONFIG, "all");
         config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        // The outline of a large topology names all inputs for each store. Brokers limit only its compressed size.
+        config.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
+        config.putIfAbsent(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, OUTLINE_BYTES_MAX);
         return supplier.producer(config);
     }
 
