@@ -62,8 +62,7 @@ public final class ChecksQuery {
             // Both are settings, which may have been edited apart.
             Node check = rows.get(name);
             if (check != null) {
-                var view = new QueryPlan.View(all.result(), check);
-                inputs.put(title(name), new QueryPlan(List.of(view), null, 1).tables());
+                inputs.put(title(name), QueryPlans.tablesOf(check));
             }
         }
         return inputs;

@@ -54,7 +54,7 @@ public final class PresentTables {
         return StoredQuery.in(job.config()).map(query -> {
             QueryPlan plan = PlanJson.read(query.json());
             Map<String, PlanFit.Input> inputs = new LinkedHashMap<>();
-            plan.tables().forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
+            plan.tablesAsWritten().forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
             return new PlanFit(job, query, plan, inputs);
         });
     }

@@ -42,6 +42,7 @@ class SharedStoresTest {
                 CREATE VIEW totals AS SELECT customer, sum(cents) FROM step GROUP BY customer""");
 
         assertThat(plan.tables().getFirst().columns()).extracting(Column::name).containsExactly("customer", "cents");
+        assertThat(plan.tablesAsWritten().getFirst().columns()).hasSize(5);
         assertThat(plan.nodes()).noneMatch(Timed.class::isInstance);
         try (var query = new QueryDriver(plan)) {
             query.put("orders", 1L, Map.of("id", 1L, "customer", 7L, "cents", 0L));

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param graceMs how late an event may be; null if results are corrected for ever
  * @param partitions of the state; with 1, one task computes all of it
  * @param revision of the form of the state: {@link #REVISION}, or 0 in the plans of earlier releases
+ * @param written the tables with all columns that the views name, also those that no result needs; null if these are no further ones
  */
-public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions, int revision) {
+public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions, int revision, @Nullable List<Table> written) {
 
     /**
      * From revision 1 on, steps that keep only failing rows have no store, aggregates and outer joins hold the results of a first load, and a
@@ -24,7 +25,7 @@ public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions
     public static final int REVISION = 1;
 
     public QueryPlan(List<View> views, @Nullable Long graceMs, int partitions) {
-        this(views, graceMs, partitions, REVISION);
+        this(views, graceMs, partitions, REVISION, null);
     }
 
     public record View(Table result, Node root) {}
@@ -32,6 +33,11 @@ public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions
     /** Returns each table that is read, with the columns of all its scans. */
     public List<Table> tables() {
         return tablesBelow(roots());
+    }
+
+    /** Returns the tables with the columns that it takes to plan the same views again. */
+    public List<Table> tablesAsWritten() {
+        return written == null ? tables() : written;
     }
 
     /** Does the same as {@link #tables} for some nodes. */

@@ -77,7 +77,8 @@ public final class QueryPlans {
                     changes.retracts(query.root()));
             views.add(new QueryPlan.View(result, roots.get(views.size())));
         }
-        return new QueryPlan(List.copyOf(views), graceMs, partitions);
+        List<Table> written = draft.tables();
+        return new QueryPlan(List.copyOf(views), graceMs, partitions, QueryPlan.REVISION, written.equals(QueryPlan.tablesBelow(roots)) ? null : written);
     }
 
     /** Returns the tables that a node of a plan reads, with only the columns that it needs itself. */
