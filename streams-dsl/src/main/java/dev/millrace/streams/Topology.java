@@ -2,6 +2,7 @@ package dev.millrace.streams;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopologyPlan;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -11,20 +12,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
-import org.jspecify.annotations.Nullable;
 
 /** A finished topology, for an application or a test driver to run. Immutable; may be run several times. */
 public final class Topology {
 
     private final TopologyPlan plan;
     private final List<String> discarded;
-    private final @Nullable String query;
+
+    /** The settings that a query adds to those of its application. */
+    private final Map<String, ?> query;
 
     Topology(TopologyPlan plan) {
-        this(plan, List.of(), null);
+        this(plan, List.of(), Map.of());
     }
 
-    private Topology(TopologyPlan plan, List<String> discarded, @Nullable String query) {
+    private Topology(TopologyPlan plan, List<String> discarded, Map<String, ?> query) {
         this.query = query;
         this.plan = plan;
         this.discarded = discarded;
@@ -43,15 +45,19 @@ public final class Topology {
 
     /** Returns this topology as that of a query. An application then refuses to continue the state and the results of any other. */
     public Topology ofQuery(String digest) {
-        return new Topology(plan, discarded, digest);
+        return new Topology(plan, discarded, Map.of(Settings.QUERY_DIGEST, digest));
+    }
+
+    /** Returns this topology as that of a query whose {@code now()} advances in ticks. Their interval is no part of its state. */
+    public Topology ofQuery(String digest, Duration tick) {
+        return new Topology(
+                plan, discarded, Map.of(Settings.QUERY_DIGEST, digest, Settings.QUERY_TICK_MS, tick.toMillis()));
     }
 
     /** Returns an application's settings with the query and the discarded topics added. */
     Map<String, ?> complete(Map<String, ?> config) {
         var completed = new HashMap<String, Object>(config);
-        if (query != null) {
-            completed.put(Settings.QUERY_DIGEST, query);
-        }
+        completed.putAll(query);
         if (discarded.isEmpty()) {
             return completed;
         }

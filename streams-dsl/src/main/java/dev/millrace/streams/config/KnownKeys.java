@@ -79,6 +79,7 @@ public final class KnownKeys {
         var known = new HashSet<>(Settings.DEFINITION.names());
         known.add(SCHEMA_REGISTRY_URL);
         known.add(Settings.QUERY_DIGEST);
+        known.add(Settings.QUERY_TICK_MS);
         known.addAll(ConsumerConfig.configNames());
         known.addAll(ProducerConfig.configNames());
         known.addAll(AdminClientConfig.configNames());

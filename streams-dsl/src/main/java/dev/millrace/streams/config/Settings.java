@@ -113,6 +113,8 @@ public record Settings(
     public static final String INPUT_TOPICS_WAIT_MS = "input.topics.wait.ms";
     /** Set by the topology of a query, and by no user. */
     public static final String QUERY_DIGEST = "query.digest";
+    /** Set by the topology of a query that has ticks, and by no user. */
+    public static final String QUERY_TICK_MS = "query.tick.ms";
 
     static final String POLL_MS = "poll.ms";
     static final String TASK_TIMEOUT_MS = "task.timeout.ms";

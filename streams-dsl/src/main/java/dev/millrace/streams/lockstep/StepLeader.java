@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,6 +39,7 @@ public final class StepLeader {
     private final Supplier<Map<TopicPartition, Long>> internalLookup;
     private final Predicate<Position> isOutdated;
     private final LongSupplier wallClockMs;
+    private final LongUnaryOperator lastTickMs;
     private final Map<TopicPartition, Long> internalEnds = new HashMap<>();
     private Set<Map.Entry<TopicPartition, Long>> announcedEnds = Set.of();
     private StepRound round;
@@ -54,6 +56,7 @@ public final class StepLeader {
      * @param tasks those of all threads
      * @param internalLookup asks the brokers for the ends of the internal topics
      * @param isOutdated tells whether to skip a position at which a row fails
+     * @param lastTickMs returns the {@link StepRound#tickMs} for a time
      */
     public StepLeader(
             Positions positions,
@@ -62,14 +65,17 @@ public final class StepLeader {
             Set<String> tasks,
             Supplier<Map<TopicPartition, Long>> internalLookup,
             Predicate<Position> isOutdated,
-            LongSupplier wallClockMs) {
+            LongSupplier wallClockMs,
+            LongUnaryOperator lastTickMs) {
         this.positions = positions;
         this.topics = topics;
         this.tasks = tasks;
         this.internalLookup = internalLookup;
         this.isOutdated = isOutdated;
         this.wallClockMs = wallClockMs;
-        this.round = new StepRound(term, 0, Phase.ROLL_CALL, Map.of(), 0);
+        this.lastTickMs = lastTickMs;
+        this.round =
+                new StepRound(term, 0, Phase.ROLL_CALL, Map.of(), 0, lastTickMs.applyAsLong(wallClockMs.getAsLong()));
     }
 
     StepRound round() {
@@ -141,7 +147,8 @@ public final class StepLeader {
         position = next;
         hops = 0;
         isAnnounced = false;
-        round = round.nextStep(endsToRead(), wallClockMs.getAsLong());
+        long timeMs = wallClockMs.getAsLong();
+        round = round.nextStep(endsToRead(), timeMs, lastTickMs.applyAsLong(timeMs));
     }
 
     private Map<TopicPartition, Long> endsToRead() {

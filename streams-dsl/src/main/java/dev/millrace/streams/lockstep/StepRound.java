@@ -12,8 +12,10 @@ import org.apache.kafka.common.TopicPartition;
  * @param number counts the rounds of the term
  * @param ends the offsets to read to, of stepped input and of the job's own topics
  * @param timeMs the leader's wall clock when the step began, which is {@code now()} for all tasks; 0 before the first step
+ * @param tickMs the time of a query's last tick; -1 if the job has no ticks
  */
-public record StepRound(String term, long number, Phase phase, Map<TopicPartition, Long> ends, long timeMs) {
+public record StepRound(
+        String term, long number, Phase phase, Map<TopicPartition, Long> ends, long timeMs, long tickMs) {
     /** The work of a round. */
     public enum Phase {
         /** Process nothing, and report your tasks. */
@@ -27,22 +29,23 @@ public record StepRound(String term, long number, Phase phase, Map<TopicPartitio
     }
 
     StepRound next(Phase nextPhase, Map<TopicPartition, Long> nextEnds) {
-        return new StepRound(term, number + 1, nextPhase, nextEnds, timeMs);
+        return new StepRound(term, number + 1, nextPhase, nextEnds, timeMs, tickMs);
     }
 
-    StepRound nextStep(Map<TopicPartition, Long> nextEnds, long wallClockMs) {
-        return new StepRound(term, number + 1, Phase.READ, nextEnds, wallClockMs);
+    StepRound nextStep(Map<TopicPartition, Long> nextEnds, long wallClockMs, long nextTickMs) {
+        return new StepRound(term, number + 1, Phase.READ, nextEnds, wallClockMs, nextTickMs);
     }
 
     String toText() {
-        return term + "\n" + number + "\n" + phase + "\n" + textOf(ends) + "\n" + timeMs;
+        return term + "\n" + number + "\n" + phase + "\n" + textOf(ends) + "\n" + timeMs + "\n" + tickMs;
     }
 
     static StepRound parse(String text) {
         String[] lines = text.split("\n", -1);
         long timeMs = lines.length > 4 ? Long.parseLong(lines[4]) : 0; // An older leader sends none.
+        long tickMs = lines.length > 5 ? Long.parseLong(lines[5]) : -1;
         return new StepRound(
-                lines[0], Long.parseLong(lines[1]), Phase.valueOf(lines[2]), parseOffsets(lines[3]), timeMs);
+                lines[0], Long.parseLong(lines[1]), Phase.valueOf(lines[2]), parseOffsets(lines[3]), timeMs, tickMs);
     }
 
     static String textOf(Map<TopicPartition, Long> offsets) {

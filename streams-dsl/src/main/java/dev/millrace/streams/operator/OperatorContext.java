@@ -54,6 +54,9 @@ public interface OperatorContext {
     /** Returns {@code now()} of a query. It changes only before a flush. */
     long queryTimeMs();
 
+    /** Returns the time of a query's last tick. It changes only before a flush. */
+    long queryTickMs();
+
     Stepping stepping();
 
     /** Returns the origin of the record that is being processed. */

@@ -299,6 +299,13 @@ public final class OperatorChain implements TaskGraph {
     }
 
     @Override
+    public void setTick(long timeMs) {
+        if (context.queryClock != null) {
+            context.queryClock.onTick(timeMs);
+        }
+    }
+
+    @Override
     public boolean awaitsStepTime() {
         return context.queryClock != null && context.queryClock.awaitsStep(context.wallClockMs());
     }

@@ -132,6 +132,11 @@ final class TaskContext implements OperatorContext {
     }
 
     @Override
+    public long queryTickMs() {
+        return Objects.requireNonNull(queryClock).tickMs();
+    }
+
+    @Override
     public Stepping stepping() {
         return stepping;
     }

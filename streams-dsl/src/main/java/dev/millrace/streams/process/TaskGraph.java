@@ -135,6 +135,9 @@ public interface TaskGraph extends AutoCloseable {
     /** Sets the time at which the present step began. */
     default void setStepTime(long timeMs) {}
 
+    /** Sets the time of a query's last tick. */
+    default void setTick(long timeMs) {}
+
     /** Returns whether results depend on the time, and are due for a step even without input. */
     default boolean awaitsStepTime() {
         return false;

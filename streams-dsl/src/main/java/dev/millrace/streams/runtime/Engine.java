@@ -21,6 +21,7 @@ import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.count.DroppedRecords;
 import dev.millrace.streams.process.count.InputGaps;
+import dev.millrace.streams.process.progress.QueryClock;
 import dev.millrace.streams.process.schedule.Clock;
 import dev.millrace.streams.runtime.commit.FutureTimestamps;
 import dev.millrace.streams.runtime.group.GroupView;
@@ -71,6 +72,9 @@ public final class Engine {
     final WatermarkPlan watermarkPlan;
     final FutureTimestamps futureTimestamps;
     final @Nullable HostedInput hostedInput;
+
+    /** Null unless the application is a query that has ticks. */
+    final @Nullable Ticks ticks;
 
     /** The limits of the step that a thread has last begun; null until the threads know them. */
     volatile @Nullable InputLimits inputLimits;
@@ -124,6 +128,17 @@ public final class Engine {
             internalTopics.addAll(own.heldChangelogs());
         }
         this.clock = clock;
+        this.ticks = settings.given().get(Settings.QUERY_TICK_MS) instanceof Long intervalMs
+                ? new Ticks(
+                        intervalMs,
+                        startWallClockMs,
+                        hostedInput == null ? null : hostedInput.positions(),
+                        () -> input.finite())
+                : null;
+    }
+
+    long lastTickMs(long nowMs) {
+        return ticks == null ? QueryClock.UNKNOWN : ticks.lastTickMs(nowMs);
     }
 
     /** Kept for programs built with the first version of the library. */

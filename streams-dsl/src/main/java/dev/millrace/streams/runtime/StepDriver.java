@@ -201,7 +201,10 @@ final class StepDriver {
             tasks.limit(tasks.limits(), inputs().atEndOfStep());
         } else {
             state = State.BEGINNING;
-            tasks.runningTasks().forEach(task -> task.graph().setStepTime(next.timeMs()));
+            tasks.runningTasks().forEach(task -> {
+                task.graph().setStepTime(next.timeMs());
+                task.graph().setTick(next.tickMs());
+            });
             InputLimits limits = next.phase() == Phase.ROLL_CALL ? InputLimits.CLOSED : inputs().limitsOf(next);
             tasks.limit(isIn(Phase.READ) ? requireNonNull(gate).addTo(limits) : limits, Stepping.UNDER_WAY);
         }
@@ -285,6 +288,8 @@ final class StepDriver {
         commitsSeen = committer.commits();
         return (hasAllTasks() && inputs().hasPlainTopics() && committer.untilDueMs() == 0)
                 || tasks.any(TaskGraph::awaitsStepTime)
+                || (round != null
+                        && engine.lastTickMs(round.timeMs()) > round.tickMs()) // Another instance has started.
                 || (hasCommitted
                         && (tasks.any(TaskGraph::awaitsPosition)
                                 || !written(session).equals(reported)));

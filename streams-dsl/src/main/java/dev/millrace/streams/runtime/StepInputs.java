@@ -161,7 +161,8 @@ final class StepInputs {
                     names(partitions.stream().map(engine::taskOf)),
                     this::internalEnds,
                     host.isOutdated(),
-                    System::currentTimeMillis);
+                    System::currentTimeMillis,
+                    engine::lastTickMs);
         }
         positions.sync();
         return new StepMember(positions, id, names(tasks.runningTasks().stream().map(StreamTask::id)), leader);

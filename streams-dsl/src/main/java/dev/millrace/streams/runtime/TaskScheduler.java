@@ -61,6 +61,7 @@ final class TaskScheduler {
      */
     void run(ProducerSession session, boolean paused) throws InterruptedException {
         boolean mayProcess = steps == null ? !paused : steps.beforeTurn(paused);
+        tasks.followTicks();
         if (!committer.isFlushing()) {
             workLeft = mayProcess && process();
         }

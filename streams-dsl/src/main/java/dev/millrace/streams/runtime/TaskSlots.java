@@ -112,6 +112,14 @@ final class TaskSlots {
         runningTasks.forEach(this::applyLimits);
     }
 
+    /** Passes a query's last tick to tasks that take no steps. The others have it from the leader of their step. */
+    void followTicks() {
+        if (engine.ticks != null && stepping == Stepping.NONE) {
+            long tickMs = engine.lastTickMs(System.currentTimeMillis());
+            runningTasks.forEach(task -> task.graph().setTick(tickMs));
+        }
+    }
+
     private void applyLimits(StreamTask task) {
         task.partitions().forEach(partition -> task.limit(partition, limits.of(partition)));
         task.graph().setStepping(stepping);

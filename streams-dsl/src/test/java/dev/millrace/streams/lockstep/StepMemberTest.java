@@ -46,7 +46,7 @@ class StepMemberTest {
                 positions,
                 "only",
                 ALL_TASKS,
-                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1));
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1, timeMs -> -1));
         for (int turn = 0; turn < 10; turn++) {
             positions.reach(at(turn));
             member.update(0);
@@ -66,7 +66,7 @@ class StepMemberTest {
                 positions,
                 "only",
                 ALL_TASKS,
-                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1));
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1, timeMs -> -1));
         positions.reach(at(1));
         for (member.update(0); positions.results.isEmpty(); member.update(0)) {
             member.onHalt();
@@ -87,7 +87,7 @@ class StepMemberTest {
                 positions,
                 "only",
                 ALL_TASKS,
-                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1));
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1, timeMs -> -1));
         for (int turn = 0; turn < 10; turn++) {
             positions.reach(at(turn < 5 ? 1 : 2));
             member.update(0);
@@ -104,7 +104,7 @@ class StepMemberTest {
                 positions,
                 "only",
                 ALL_TASKS,
-                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1));
+                new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of, at(1)::equals, () -> 1, timeMs -> -1));
         positions.reach(at(7));
         for (int turn = 0; turn < 5; turn++) {
             member.update(0);
@@ -229,7 +229,8 @@ class StepMemberTest {
                             ALL_TASKS,
                             () -> Map.of(topic(1), job.ends[1], topic(2), job.ends[2]),
                             position -> false,
-                            () -> 1)
+                            () -> 1,
+                            timeMs -> -1)
                     : null;
             member =
                     new StepMember(this, id, tasks.stream().map(String::valueOf).collect(Collectors.toSet()), leader);
