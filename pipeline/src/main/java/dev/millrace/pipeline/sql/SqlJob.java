@@ -9,6 +9,7 @@ import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.topic.TopicRows;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.Job;
@@ -48,6 +49,7 @@ public final class SqlJob implements Job {
     /** The name is text, so that looking at a config loads no classes of SQL. */
     public static final String CLASS = "dev.millrace.pipeline.sql.SqlJob";
 
+    private static final Duration DEFAULT_TICK = Duration.ofHours(1);
     private static final Pattern STAR = Pattern.compile("(?i)(?:\\b(?:select|distinct|all)|[,.])\\s*\\*");
 
     private final AtomicLong schemaChanges = new AtomicLong();
@@ -115,10 +117,24 @@ public final class SqlJob implements Job {
                 List.of(context.setting(WHOLE_TOPICS, "").split(",")));
         try {
             var functions = new JavaFunctions(Thread.currentThread().getContextClassLoader());
-            return QueryTopology.of(PlanJson.read(plan), rows, idle, functions).ofQuery(Digests.of(List.of(plan)));
+            QueryPlan read = PlanJson.read(plan);
+            Topology topology = QueryTopology.of(read, rows, idle, functions);
+            String digest = Digests.of(List.of(plan));
+            return read.nodes().stream().anyMatch(node -> node instanceof Timed timed && timed.ticks())
+                    ? topology.ofQuery(digest, tickOf(context))
+                    : topology.ofQuery(digest);
         } catch (SqlException e) {
             throw new PipelineException("job " + context.name() + ": " + e.getMessage(), e);
         }
+    }
+
+    private static Duration tickOf(JobContext context) {
+        String tickMs = context.setting(TICK_MS, "");
+        if (!tickMs.matches("|[1-9]\\d{0,14}")) {
+            throw new PipelineException("job " + context.name() + ": " + TICK_MS + " is '" + tickMs
+                    + "': set it to 1 or more milliseconds");
+        }
+        return tickMs.isEmpty() ? DEFAULT_TICK : Duration.ofMillis(Long.parseLong(tickMs));
     }
 
     /** Returns how often the records of an input have changed their schema. Any thread. */

@@ -10,13 +10,12 @@ import dev.millrace.streams.plan.relation.JoinInput;
 import dev.millrace.streams.plan.relation.OverCall;
 import dev.millrace.streams.plan.relation.RowRanking;
 import dev.millrace.streams.plan.relation.RowTimes;
+import dev.millrace.streams.plan.relation.TimedColumn;
 import dev.millrace.streams.record.RelationBatch;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -284,23 +283,8 @@ public sealed interface RelationStep extends Step {
     record Over(State state, int[] groups, Function<@Nullable Object[], byte[]> order, List<OverCall> calls)
             implements Stateful {}
 
-    /**
-     * Adds a column that depends on the time: the present value, or the result of a comparison with it.
-     *
-     * @param present computes that value from the milliseconds of {@code now()}
-     */
-    record Timed(
-            State state,
-            LongFunction<@Nullable Object> present,
-            @Nullable Comparison comparison) implements Stateful {}
-
-    /**
-     * Compares a value of each row with the present value.
-     *
-     * @param holds takes a number that is negative if the row's value is less, and positive if it is greater
-     * @param rises whether the present value never falls, so that a row below it needs no state
-     */
-    record Comparison(Function<@Nullable Object[], @Nullable Object> subject, IntPredicate holds, boolean rises) {}
+    /** Adds a column that depends on the time. */
+    record Timed(State state, TimedColumn column) implements Stateful {}
 
     /**
      * Has the rows of its parent, and those that a {@link Feedback} brings back. A row ends in its level, which rises with each return.

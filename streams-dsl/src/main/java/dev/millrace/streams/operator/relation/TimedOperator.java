@@ -9,6 +9,8 @@ import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.operator.relation.store.StoreEntry;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.relation.Rows;
+import dev.millrace.streams.plan.relation.TimedColumn;
+import dev.millrace.streams.plan.relation.TimedColumn.Cell;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.stored.SortKeys;
 import java.util.ArrayList;
@@ -21,8 +23,8 @@ import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a column that depends on {@code now()}. The rows are sorted by the value that is compared with the present one. When that moves, a sweep
- * visits the rows between its old and its new place, or without a comparison all rows. A long sweep is deferred work for several commits.
+ * Adds a column that depends on {@code now()}, and stores the rows in which it can still change. When the present value moves, a sweep visits
+ * the rows that are sorted between its old and its new place, or all rows if they are not sorted. A long sweep is deferred work for several commits.
  */
 final class TimedOperator extends StatefulOperator {
     // The parts of the store.
@@ -38,8 +40,7 @@ final class TimedOperator extends StatefulOperator {
      */
     private record Sweep(@Nullable Object from, @Nullable Object to, byte @Nullable [] next) {}
 
-    private final RelationStep.Timed step;
-    private final RelationStep.@Nullable Comparison comparison;
+    private final TimedColumn column;
     private final byte[] rowsKey;
     private final CommittedLong deferred;
 
@@ -50,46 +51,29 @@ final class TimedOperator extends StatefulOperator {
 
     TimedOperator(OperatorSetup setup, RelationStep.Timed step) {
         super(setup, step);
-        this.step = step;
-        this.comparison = step.comparison();
+        this.column = step.column();
         this.rowsKey = store.key(ROWS);
         this.deferred = setup.committedLong(step.state().store(), CommittedLong.DEFERRED_TAG, 0);
     }
 
     @Override
     void onChange(@Nullable Object[] row, long weight, long timestampMs) {
-        byte[] order =
-                comparison == null ? Bytes.EMPTY : sortKey(comparison.subject().apply(row));
-        if (order == null) {
-            send(Rows.append(row, null), weight, timestampMs);
-            return;
+        Cell cell = lastSent(row, sweep());
+        if (cell.order() != null) {
+            store.bag(rowsKey).add(Member.of(cell.order(), row), weight);
         }
-        Member member = Member.of(order, row);
-        Sweep current = sweep();
-        Object present =
-                current.next == null || Arrays.compareUnsigned(member.id, current.next) < 0 ? current.to : current.from;
-        if (!isFinal(order, present)) {
-            store.bag(rowsKey).add(member, weight);
+        send(Rows.append(row, cell.value()), weight, timestampMs);
+    }
+
+    /** A row that an unfinished sweep has yet to visit still has its old cell. */
+    private Cell lastSent(@Nullable Object[] row, Sweep current) {
+        if (current.next != null) {
+            Cell old = column.cell().apply(row, current.from);
+            if (old.order() != null && Arrays.compareUnsigned(Member.of(old.order(), row).id, current.next) >= 0) {
+                return old;
+            }
         }
-        send(resultOf(row, order, present), weight, timestampMs);
-    }
-
-    private @Nullable Object[] resultOf(@Nullable Object[] row, byte[] order, @Nullable Object present) {
-        return comparison == null || present == null
-                ? Rows.append(row, present)
-                : Rows.append(row, comparison.holds().test(compare(order, present)));
-    }
-
-    private boolean isFinal(byte[] order, @Nullable Object present) {
-        return comparison != null && comparison.rises() && present != null && compare(order, present) < 0;
-    }
-
-    private static int compare(byte[] order, Object present) {
-        return Arrays.compareUnsigned(order, sortKey(present));
-    }
-
-    private static byte @Nullable [] sortKey(@Nullable Object value) {
-        return value == null ? null : SortKeys.of(value);
+        return column.cell().apply(row, current.to);
     }
 
     @Override
@@ -135,7 +119,7 @@ final class TimedOperator extends StatefulOperator {
 
     /** Returns as many rows as the credit allows, and one more. */
     private List<Member> nextRows(Sweep current, byte[] next) {
-        List<byte[]> bounds = comparison == null || current.from == null || current.to == null
+        List<byte[]> bounds = !column.isSorted() || current.from == null || current.to == null
                 ? List.of()
                 : Stream.of(SortKeys.of(current.from), SortKeys.of(current.to))
                         .sorted(Arrays::compareUnsigned)
@@ -152,21 +136,25 @@ final class TimedOperator extends StatefulOperator {
     }
 
     private void move(Member member, Sweep current) {
-        byte[] order = member.order();
-        @Nullable Object[] before = resultOf(member.row(), order, current.from);
-        @Nullable Object[] after = resultOf(member.row(), order, current.to);
-        if (!Arrays.deepEquals(before, after)) {
-            send(before, -member.copies, context.queryTimeMs());
-            send(after, member.copies, context.queryTimeMs());
+        @Nullable Object[] row = member.row();
+        long copies = member.copies;
+        Cell before = column.cell().apply(row, current.from);
+        Cell after = column.cell().apply(row, current.to);
+        if (!Objects.deepEquals(before.value(), after.value())) {
+            send(Rows.append(row, before.value()), -copies, context.queryTimeMs());
+            send(Rows.append(row, after.value()), copies, context.queryTimeMs());
         }
-        if (isFinal(order, current.to)) {
-            store.bag(rowsKey).add(member, -member.copies);
+        if (!Arrays.equals(member.order(), after.order())) {
+            store.bag(rowsKey).add(member, -copies);
+            if (after.order() != null) {
+                store.bag(rowsKey).add(Member.of(after.order(), row), copies);
+            }
         }
     }
 
     private @Nullable Object present() {
         try {
-            return step.present().apply(context.queryTimeMs());
+            return column.present().at(context.queryTimeMs(), context.queryTickMs());
         } catch (UnfitValueException e) {
             // No policy may skip this, since it concerns all rows.
             throw new RecordFailedException("'" + name + "' has no value at this time: " + e.getMessage(), e);

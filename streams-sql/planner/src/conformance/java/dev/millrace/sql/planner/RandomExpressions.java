@@ -13,18 +13,21 @@ record RandomExpressions(Random random, RandomQueries queries) {
     enum Type {
         INTEGER("0; 1; 2; 3; (-1); NULL::int", """
                 ({I} + {I}); ({I} - {I}); ({I} * {I} % 7); ({I} / nullif({I}, 0)); abs({I}); length({T}); ({B})::int; cardinality({A});
-                ({A})[1]; position('a' IN {T}); (({N}) % 100)::int; ({D} - {D})"""),
+                ({A})[1]; position('a' IN {T}); (({N}) % 100)::int; ({D} - {D}); extract(day FROM now() - {D})::int"""),
         NUMERIC("0.0; 1.0; 1.00; 1.5; 2::numeric; NULL::numeric", """
                 ({N} + {N}); ({N} - {I}); ({N} * {N} % 50); round({N} / nullif({N}, 0), 3); round({N}, 1); ({I})::numeric; floor({N});
                 extract(day FROM {D})"""),
         FLOAT("0::float8; 1.5::float8; NULL::float8", "({F} + {F}); ({F} - {I}); ({I})::float8; abs({F})"),
         TEXT("'a'::text; 'b'::text; ''::text; NULL::text", """
                 ({T} || {T}); upper({T}); left({T}, 1); concat({T}, {I}); ({I})::text; replace({T}, 'a', 'b'); array_to_string({A}, '')"""),
-        DATE("date '2024-02-29'; NULL::date", "({D} + 1); date_trunc('month', {D})::date; now()::date"),
+        DATE(
+                "date '2024-02-29'; NULL::date",
+                "({D} + 1); date_trunc('month', {D})::date; now()::date; coalesce({D}, now())::date"),
         ARRAY("ARRAY[1, 2]; '{}'::int[]; NULL::int[]", "ARRAY[({I})::int, 2]; ({A} || {A}); array_remove({A}, 1)"),
         BOOLEAN("true; false; NULL::bool", """
                 ({B} AND {B}); ({B} OR {B}); ({B} OR {B}); (NOT {B}); ({B} IS NOT TRUE); ({I} BETWEEN {I} AND {I}); ({I} IN (1, 2, {I}));
-                ({I} NOT IN (0, NULL)); ({T} LIKE 'a%'); ({I} = {N}); ({I} < {F}); ({I} = ANY (coalesce({A})))""");
+                ({I} NOT IN (0, NULL)); ({T} LIKE 'a%'); ({I} = {N}); ({I} < {F}); ({I} = ANY (coalesce({A})));
+                (extract(day FROM now() - {D}) = {I}); (age(now(), {D} - 29) < interval '1 month'); (now() <= coalesce({D}, now()))""");
 
         private final List<String> literals;
         private final List<String> forms;

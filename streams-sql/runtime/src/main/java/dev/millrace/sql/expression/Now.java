@@ -4,6 +4,7 @@ import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.UnfitValueException;
 import java.time.Instant;
 import java.util.List;
@@ -11,12 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds and classifies the expressions of the present time. */
 public final class Now {
 
-    static final Call CALL = new Call("now", List.of(), SqlType.of(ValueType.TIMESTAMP));
+    public static final Call CALL = new Call("now", List.of(), SqlType.of(ValueType.TIMESTAMP));
 
     /** The functions that are {@code now()} with a cast, and their types. */
     static final Map<String, String> TYPES = Map.of(
@@ -58,10 +60,34 @@ public final class Now {
 
     /** Returns a {@linkplain #isPresent present value} as a function of the time's milliseconds. */
     public static LongFunction<@Nullable Object> function(Expression present, Environment environment) {
-        Evaluator evaluator = Evaluators.of(
-                present,
-                (call, arguments) -> call.equals(CALL) ? row -> row[0] : environment.evaluator(call, arguments));
+        Evaluator evaluator = evaluator(present, environment);
         return timeMs -> evaluator.evaluate(new Object[] {Instant.ofEpochMilli(timeMs)});
+    }
+
+    /** Returns an evaluator for rows that have {@code now()} as a further, last column. */
+    static Evaluator evaluator(Expression value, Environment environment) {
+        return Evaluators.of(value, with(environment, row -> row[row.length - 1]));
+    }
+
+    /** Returns a test of whether computing a value gets as far as {@code now()}. For {@code coalesce(closed, now())}, it holds only for open rows. */
+    public static Predicate<@Nullable Object[]> isNeededBy(Expression value, Environment environment) {
+        Evaluator marking = Evaluators.of(value, with(environment, row -> {
+            row[row.length - 1] = Instant.EPOCH;
+            return Instant.EPOCH;
+        }));
+        return row -> {
+            @Nullable Object[] marked = Rows.append(row, null);
+            try {
+                marking.evaluate(marked);
+            } catch (UnfitValueException thrownAgainWhereTheQueryHasIt) {
+                // The mark tells whether the failure came before the time was needed.
+            }
+            return marked[row.length] != null;
+        };
+    }
+
+    private static Environment with(Environment environment, Evaluator now) {
+        return (call, arguments) -> call.equals(CALL) ? now : environment.evaluator(call, arguments);
     }
 
     /** Returns whether a present value stays the same within a minute. One sample tells, since the answer decides only on a cost. */

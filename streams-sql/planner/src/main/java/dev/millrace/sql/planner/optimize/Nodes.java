@@ -215,6 +215,14 @@ public record Nodes(Variables variables) {
         List<Equality> safe = only(all, key -> !Evaluators.mayFail(key.condition()));
         List<Equality> chosen = safe.isEmpty() ? all : safe;
         List<Expression> rest = without(join.expressions(), map(chosen, Equality::condition));
+        List<Expression> late =
+                only(rest, part -> join.isPlainInner() && TimedValues.needsPairs(part, ofLeft, ofRight));
+        if (!late.isEmpty()) {
+            return atLeast(
+                    join.on(join.left(), join.right(), without(join.expressions(), late))
+                            .filter(late),
+                    needed);
+        }
         List<Equality> keys = map(
                 chosen,
                 key -> new Equality(

@@ -1,6 +1,7 @@
 package dev.millrace.sql.planner.optimize;
 
 import static dev.millrace.sql.planner.algebra.Expressions.and;
+import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.replace;
@@ -42,10 +43,19 @@ record PlacedValues(Node node, List<? extends Expression> values) {
         } else if (Now.isReadBy(value) && columns.contains(value)) {
             return TimedValues.read(value, new Reference(columns.indexOf(value), value.type()), columns);
         }
+        Expression time = Now.isReadBy(value) ? TimedValues.timeOf(value, columns) : null;
+        if (time != null) {
+            return resolve(replace(value, Map.of(Now.CALL, time)), columns);
+        }
         return value instanceof Expression.Call call
                 ? new Expression.Call(
                         call.function(), map(call.arguments(), part -> resolve(part, columns)), call.type())
                 : value;
+    }
+
+    /** Returns a node that has one more column than this one. */
+    PlacedValues with(Node longer, Expression added) {
+        return new PlacedValues(longer, concat(values, List.of(added)));
     }
 
     /** Hides the columns that depend on the time. */

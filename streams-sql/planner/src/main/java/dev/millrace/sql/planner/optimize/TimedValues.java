@@ -16,53 +16,103 @@ import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.expression.Now;
+import dev.millrace.sql.expression.Trend;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Reference;
-import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Timed;
 import dev.millrace.sql.planner.algebra.Expressions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the parts of expressions that read {@code now()}, and gives each a node of its own. */
+/** Finds the parts of expressions that read {@code now()}, and adds the nodes that follow the time for them. */
 final class TimedValues {
+
+    /** The ways to follow the time, from the cheapest on. */
+    private enum Way {
+        /** A node computes the part itself: a value that changes rarely, or a comparison that sorts the rows. */
+        COLUMN,
+        /** A comparison for which each row can be told its next change. */
+        UNTIL,
+        /** Any other part uses the time of the last tick. */
+        TICK
+    }
 
     private static final Set<ValueType> EXACT =
             Set.of(ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP, ValueType.DURATION, ValueType.DECIMAL);
 
     private TimedValues() {}
 
-    /** Returns the largest parts that a {@link Timed} can compute from one of some inputs. */
+    /** Returns the parts that a {@link Timed} can serve from one of some inputs. */
     static List<Expression> in(List<? extends Expression> values, List<List<Reference>> inputs) {
-        List<Expression> parts = new ArrayList<>();
-        for (Expression value : only(values, Now::isReadBy)) {
-            boolean fits = Now.isPresent(value)
-                    || (comparisonOf(value) != null && inputs.stream().anyMatch(input -> within(value, input)));
-            parts.addAll(fits ? List.of(value) : in(arguments(value), inputs));
-        }
-        return parts.stream().distinct().toList();
+        return values.stream()
+                .filter(Now::isReadBy)
+                .flatMap(value -> partsOf(value, inputs).stream())
+                .distinct()
+                .toList();
     }
 
-    /** Adds a column for each such part of some values. */
+    /** A value that needs the tick uses it throughout, so {@code CASE WHEN due < now() THEN now() - due END} is never negative. */
+    private static List<Expression> partsOf(Expression value, List<List<Reference>> inputs) {
+        boolean isOfOneInput = inputs.stream().anyMatch(input -> within(value, input));
+        if (Now.isPresent(value) || (isOfOneInput && comparisonOf(value) != null)) {
+            return List.of(value);
+        }
+        List<Expression> parts = in(arguments(value), inputs);
+        return isCall(value, "and", "or", "not") || !needTick(parts) ? parts : List.of(isOfOneInput ? value : Now.CALL);
+    }
+
+    private static boolean needTick(List<Expression> parts) {
+        return parts.stream().anyMatch(part -> wayOf(part) == Way.TICK);
+    }
+
+    private static Way wayOf(Expression part) {
+        if (Now.isPresent(part)) {
+            return Now.changesRarely(part) ? Way.COLUMN : Way.TICK;
+        }
+        return comparisonOf(part) != null ? Way.COLUMN : Trend.isPredictable(part) ? Way.UNTIL : Way.TICK;
+    }
+
+    /** Returns whether a join's condition can have the exact time only if it is tested on the pairs, after the join. */
+    static boolean needsPairs(Expression condition, List<Reference> left, List<Reference> right) {
+        return needTick(in(List.of(condition), List.of(left, right)))
+                && !needTick(in(List.of(condition), List.of(concat(left, right))));
+    }
+
+    /** Adds the columns for the parts of some values. All parts with a tick share one, and so do all that wait for a change. */
     static PlacedValues addTo(PlacedValues input, List<? extends Expression> values) {
+        List<Expression> parts = only(
+                without(in(values, List.of(List.copyOf(references(values)))), input.values()),
+                part -> timeOf(part, input.values()) == null);
         PlacedValues result = input;
-        for (Expression part : without(in(values, List.of(List.copyOf(references(values)))), input.values())) {
+        for (Expression part : only(parts, part -> wayOf(part) == Way.COLUMN)) {
             Expression comparison = comparisonOf(part);
             Expression value = input.withoutTime().resolve(comparison == null ? part : comparison);
-            String text = ExpressionText.of(value, input.node().columns());
-            if (comparison == null && !Now.changesRarely(value)) {
-                throw new SqlException(
-                        text
-                                + " would change every row each second: write a test such as at > now() - interval '1 day', or use current_date or date_trunc('hour', now())");
-            }
-            result = new PlacedValues(
-                    new Timed(result.node(), value, comparison != null, "(" + text + ")"),
-                    concat(result.values(), List.of(part)));
+            String name = "(" + ExpressionText.of(value, input.node().columns()) + ")";
+            result = result.with(new Timed(result.node(), value, comparison != null, name), part);
         }
-        return result;
+        result = addTime(result, Timed.UNTIL, only(parts, part -> wayOf(part) == Way.UNTIL), "now()");
+        return addTime(result, Timed.TICK, only(parts, part -> wayOf(part) == Way.TICK), "tick");
+    }
+
+    private static PlacedValues addTime(PlacedValues input, String function, List<Expression> parts, String name) {
+        if (parts.isEmpty()) {
+            return input;
+        }
+        // If every row needs the time, the node reads no column to tell.
+        List<Expression> deciding = parts.stream().anyMatch(Now::isPresent) ? List.of(Now.CALL) : parts;
+        Expression value = input.withoutTime().resolve(new Call(function, deciding, Now.CALL.type()));
+        return input.with(new Timed(input.node(), value, false, name), new Call(function, parts, Now.CALL.type()));
+    }
+
+    /** Returns the column that stands for {@code now()} in a part; null if there is none. */
+    static @Nullable Expression timeOf(Expression part, List<? extends Expression> columns) {
+        return columns.stream()
+                .filter(column -> isCall(column, Timed.TICK, Timed.UNTIL)
+                        && arguments(column).contains(part))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Reads the column of a part. Its node gives null for a row that fails, so the failing value is computed again here, where CASE can guard it. */
