@@ -3,17 +3,26 @@ package dev.millrace.sql.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.translate.Explanation;
+import dev.millrace.sql.translate.QueryTopology;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RelationStep;
+import dev.millrace.streams.plan.relation.TimedColumn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NowTest {
-    private static final Tables TABLES =
-            new Tables().with("t", "id int, at timestamptz", true, "id").with("clicks", "at timestamptz", false);
+    private static final Tables TABLES = new Tables()
+            .with("t", "id int, at timestamptz, took interval", true, "id")
+            .with("clicks", "at timestamptz", false);
 
     private static final String RECENT = "SELECT count(*) FROM t WHERE at > now() - interval '1 day'";
 
@@ -72,6 +81,87 @@ class NowTest {
                 .doesNotContain("without a bound");
         assertThat(Explanation.of(TABLES.plan("SELECT current_date, age(at) FROM clicks")))
                 .contains("each new value reaches all rows");
+    }
+
+    @Test
+    void rows_that_will_change_again_keep_their_place_through_a_sweep_of_several_commits() {
+        try (var query = new QueryDriver(TABLES.plan("SELECT count(id) FROM t WHERE coalesce(at, now()) = now()"))) {
+            IntStream.rangeClosed(1, 42_000).forEach(id -> put(query, id, 60_000));
+            query.commit();
+            query.driver.advanceWallClockTime(Duration.ofMinutes(1));
+            query.commit();
+            assertThat((Long) query.rows(Tables.RESULT).get(0).get(0)).isBetween(1L, 41_000L);
+
+            query.crash();
+            query.delete("t", 7L);
+            query.delete("t", 41_500L);
+            query.endInput();
+            assertThat(query.rows(Tables.RESULT)).containsExactly(List.of(41_998L));
+
+            query.driver.advanceWallClockTime(Duration.ofSeconds(1));
+            query.endInput();
+            assertThat(query.rows(Tables.RESULT)).containsExactly(List.of(0L));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT id, coalesce(at, now()) FROM t                         | 1
+            SELECT id, CASE WHEN id > 1 THEN now() END FROM t             | 2
+            SELECT id, now() FROM t                                       | 3
+            SELECT id FROM t WHERE extract(day FROM now() - at) > 30      | 1
+            SELECT id FROM t WHERE now() <= coalesce(at, now())           | 1
+            """)
+    void only_rows_that_can_still_change_are_stored(String sql, int stored) {
+        QueryPlan plan = TABLES.plan(sql);
+        TimedColumn column = QueryTopology.of(plan, QueryDriver.STORED).plan().subTopologies().stream()
+                .flatMap(sub -> sub.nodes().stream())
+                .map(PlanNode::step)
+                .filter(RelationStep.Timed.class::isInstance)
+                .map(step -> ((RelationStep.Timed) step).column())
+                .findFirst()
+                .orElseThrow();
+        Instant now = Instant.parse("2026-01-01T00:00:00Z");
+        Object present = column.present().at(now.toEpochMilli(), now.toEpochMilli());
+
+        assertThat(Stream.of(new Object[] {1L, Instant.EPOCH}, new Object[] {2L, now}, new Object[] {3L, null}))
+                .filteredOn(row -> column.cell().apply(row, present).order() != null)
+                .hasSize(stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            SELECT id FROM t WHERE extract(day FROM now() - at) > 30                          | false
+            SELECT id FROM t WHERE date_part('day', now() - at) > 30                          | false
+            SELECT id FROM t WHERE extract(epoch FROM now() - at) / 3600 > 24                 | false
+            SELECT id FROM t WHERE age(now(), at) < interval '30 days'                        | false
+            SELECT id FROM t WHERE now() - at < interval '1 month'                            | false
+            SELECT id FROM t WHERE now() - at > took                                          | false
+            SELECT id FROM t WHERE now() BETWEEN at AND coalesce(at + took, now())            | false
+            SELECT id FROM t WHERE coalesce(at, now()) > now() - interval '1 day'             | false
+            SELECT t.id FROM t JOIN t r ON r.id = t.id AND now() - t.at > r.id * interval '1 hour' | false
+            SELECT CASE WHEN extract(day FROM now() - at) > 30 THEN 'old' END FROM t          | false
+            SELECT current_date, date_trunc('hour', now()) FROM t                             | false
+            SELECT now(), count(*) FROM t                                                     | true
+            SELECT CASE WHEN at < now() THEN now() - at END FROM t                            | true
+            SELECT id FROM t WHERE extract(hour FROM now() - at) > 3                          | true
+            SELECT id FROM t WHERE abs(extract(epoch FROM now() - at)) > 3                    | true
+            SELECT id FROM t WHERE least(at, now()) > now() - interval '1 day'                | true
+            SELECT t.id FROM t LEFT JOIN t r ON now() - t.at > r.id * interval '1 hour'       | true
+            """)
+    void explain_names_a_view_if_it_uses_the_tick(String sql, boolean ticks) {
+        String text = Explanation.of(TABLES.plan(sql));
+
+        assertThat(text.endsWith("Each tick of now() rewrites result")).as(text).isEqualTo(ticks);
+    }
+
+    @Test
+    void explain_also_names_the_views_that_read_such_a_view() {
+        assertThat(
+                        Explanation.of(
+                                TABLES.plan(
+                                        "CREATE VIEW a AS SELECT now() - at AS age FROM t; CREATE VIEW b AS TABLE t; CREATE VIEW c AS SELECT max(age) FROM a")))
+                .endsWith("rewrites a, c");
     }
 
     @Test

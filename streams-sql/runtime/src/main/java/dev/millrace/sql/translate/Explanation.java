@@ -47,6 +47,14 @@ public final class Explanation {
     public static String of(QueryPlan plan) {
         var explanation = new Explanation(plan);
         plan.views().forEach(explanation::add);
+        List<String> ticking = plan.views().stream()
+                .filter(view -> new QueryPlan(List.of(view), null, 1)
+                        .nodes().stream().anyMatch(node -> node instanceof Timed timed && timed.ticks()))
+                .map(view -> view.result().name())
+                .toList();
+        if (!ticking.isEmpty()) {
+            explanation.text.append("\nEach tick of now() rewrites ").append(String.join(", ", ticking));
+        }
         return explanation.text.toString().strip();
     }
 
@@ -102,6 +110,12 @@ public final class Explanation {
             return hasValues
                     ? keeps("each distinct value", node)
                     : aggregate.groups().isEmpty() ? "keeps one row" : keeps("a row for each group", node);
+        } else if (node instanceof Timed timed && timed.ticks()) {
+            return keeps("the rows that need the time", node) + "; can be expensive: each tick rewrites them";
+        } else if (node instanceof Timed timed
+                && timed.value() instanceof Expression.Call call
+                && call.function().equals(Timed.UNTIL)) {
+            return "keeps each row until its answer has changed for the last time";
         } else if (node instanceof Timed timed) {
             return new TimedTranslator(timed).forgets()
                     ? "keeps each row until its time has passed"
