@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -271,7 +272,16 @@ public record ClusterAdmin(Admin client, Duration timeout) {
 
     /** Returns the same offsets with their metadata. */
     private Map<TopicPartition, OffsetAndMetadata> commits(String group) {
-        var answer = client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
+        return commits(group, new ListConsumerGroupOffsetsOptions());
+    }
+
+    /** Returns them too, but waits for a transaction that is about to change them. Its records may be visible already. */
+    public Map<TopicPartition, OffsetAndMetadata> stableCommits(String group) {
+        return commits(group, new ListConsumerGroupOffsetsOptions().requireStable(true));
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> commits(String group, ListConsumerGroupOffsetsOptions options) {
+        var answer = client.listConsumerGroupOffsets(group, options).partitionsToOffsetAndMetadata();
         var found = find(answer, "read the offsets of group " + group, GroupIdNotFoundException.class);
         Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(found.orElse(Map.of()));
         commits.values().removeIf(Objects::isNull);
