@@ -23,6 +23,7 @@ import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.process.progress.CaughtUpTimes;
+import dev.millrace.streams.process.progress.QueryClock;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.TableOwner;
 import dev.millrace.streams.state.table.TableStorage;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the topology of a query with one partition of state, beside any job and from empty stores. Records
- * bypass the repartition topics. A query without a grace period needs no clock. One thread.
+ * bypass the repartition topics. No clock runs, so the query must have no grace period. One thread.
  */
 public final class QueryTasks {
 
@@ -112,6 +113,15 @@ public final class QueryTasks {
         var table = new ByteTable(storage, owner);
         tables.add(table);
         return table;
+    }
+
+    /** Sets the times that {@code now()} has for all records. Call it before the first one. */
+    public void setTimes(QueryClock.Times times) {
+        for (StreamTask task : tasks) {
+            task.graph().setStepTime(times.nowMs());
+            task.graph().setTick(times.tickMs());
+        }
+        flush(false);
     }
 
     public void process(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {

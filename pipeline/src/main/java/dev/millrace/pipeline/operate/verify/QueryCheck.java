@@ -32,6 +32,8 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.process.RecordCollector;
+import dev.millrace.streams.process.progress.QueryClock;
+import dev.millrace.streams.process.progress.QueryClock.Times;
 import dev.millrace.streams.state.table.TableStorage;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
@@ -58,6 +60,16 @@ final class QueryCheck {
 
     /** The longest wait for a job to come to rest or to a position. */
     private static final long STATE_WAIT_MS_MAX = 4_000;
+
+    /** Offsets at which the job's topics have the whole result of its input, and the times that {@code now()} has in that result. */
+    private record State(Map<TopicPartition, Long> ends, Times times) {
+        boolean hasTimesOf(QueryPlan.View view) {
+            return new QueryPlan(List.of(view), null, 1)
+                    .nodes().stream()
+                            .noneMatch(node -> node instanceof Timed timed
+                                    && (timed.ticks() ? times.tickMs() : times.nowMs()) == QueryClock.UNKNOWN);
+        }
+    }
 
     final DeployedPart job;
     final Findings findings;
@@ -92,36 +104,67 @@ final class QueryCheck {
             plan.views().stream()
                     .filter(view -> isComputable(view, pipeline, reader))
                     .forEach(views::add);
-            var ends = views.isEmpty() ? null : awaitState(topics.repartitionTopics(), pipeline, reader);
-            if (ends != null) {
-                compare(new TopicSnapshot(reader, ends, worker.jobState().directory(), pulse));
-            } else {
+            State state = views.isEmpty() ? null : awaitState(topics.repartitionTopics(), pipeline, reader);
+            if (state == null) {
                 views.forEach(view -> skip(view, "its job is neither at rest nor at a position"));
+                return;
+            }
+            List<QueryPlan.View> untimed =
+                    views.stream().filter(view -> !state.hasTimesOf(view)).toList();
+            untimed.forEach(view -> skip(view, "it changes with now(), and its job was not at rest at one time"));
+            views.removeAll(untimed);
+            if (!views.isEmpty()) {
+                compare(
+                        new TopicSnapshot(
+                                reader, state.ends(), worker.jobState().directory(), pulse),
+                        state.times());
             }
         } catch (KafkaException | StreamsException | PipelineException e) {
             findings.fail("its query can't be computed", e);
         }
     }
 
-    /** Returns offsets at which the job's topics have the whole result of its input: their ends at rest, or else a position. Null if it reaches neither. */
-    private @Nullable Map<TopicPartition, Long> awaitState(
-            Set<String> repartitionTopics, DeployedPipeline pipeline, BoundedReader reader)
+    /** Returns the job's state at rest, or else at a position; null if it reaches neither. It waits a moment for one whose times are known. */
+    private @Nullable State awaitState(Set<String> repartitionTopics, DeployedPipeline pipeline, BoundedReader reader)
             throws InterruptedException {
         Predicate<String> isRead = topic -> job.reads(topic) || repartitionTopics.contains(topic);
         var partitions = worker.cluster().partitions(isRead.or(job::writes));
+        State earlier = null;
         for (long limitMs = context.clock().millis() + STATE_WAIT_MS_MAX; ; parts.pauseForCommit(job)) {
             var ends = reader.ends(partitions);
+            Times times = committedTimes(isRead);
             // The cluster's ends include open transactions.
-            if (!worker.cluster().committed(Objects.requireNonNull(job.group())).isEmpty()
+            boolean isAtRest = !worker.cluster()
+                            .committed(Objects.requireNonNull(job.group()))
+                            .isEmpty()
                     && parts.backlog(job, isRead).isEmpty(reader)
-                    && ends.equals(worker.cluster().ends(partitions))) {
-                return ends;
+                    && ends.equals(worker.cluster().ends(partitions));
+            State state = isAtRest ? new State(ends, times) : null;
+            Position position = isAtRest ? null : position(pipeline);
+            if (position != null) {
+                // A position has no time. It has the job's tick if that was the same before its step and after it.
+                boolean hasTick = earlier != null
+                        && !earlier.ends().equals(position.ends())
+                        && earlier.times().tickMs() == committedTimes(isRead).tickMs();
+                state = new State(
+                        position.ends(), hasTick ? new Times(QueryClock.UNKNOWN, times.tickMs()) : Times.NONE);
+                earlier = new State(position.ends(), times);
             }
-            Position position = position(pipeline);
-            if (position != null || !context.isLive() || context.clock().millis() > limitMs) {
-                return position == null ? null : position.ends();
+            if ((state != null && views.stream().allMatch(state::hasTimesOf))
+                    || !context.isLive()
+                    || context.clock().millis() > limitMs) {
+                return state;
             }
         }
+    }
+
+    private Times committedTimes(Predicate<String> isRead) {
+        if (plan.nodes().stream().noneMatch(Timed.class::isInstance)) {
+            return Times.NONE;
+        }
+        var commits = worker.cluster().stableCommits(Objects.requireNonNull(job.group()));
+        commits.keySet().removeIf(partition -> !isRead.test(partition.topic()));
+        return Times.of(commits.values());
     }
 
     /** Plain input and the timers of a job in Java can change a result while its position stays. A halted job's position may be compacted away. */
@@ -150,8 +193,6 @@ final class QueryCheck {
         if (plan.graceMs() != null
                 || alone.nodes().stream().anyMatch(node -> node instanceof Join join && join.lookup())) {
             return skip(view, "it depends on the order in which its events have arrived");
-        } else if (alone.nodes().stream().anyMatch(Timed.class::isInstance)) {
-            return skip(view, "it changes with now()");
         } else if (pipeline.all().stream().anyMatch(part -> !part.equals(job) && part.writes(result))) {
             return skip(view, "another part writes its topic too");
         }
@@ -171,13 +212,13 @@ final class QueryCheck {
     }
 
     /** The job's topics are read first, before compaction can replace their rows by later ones. */
-    private void compare(TopicSnapshot topics) {
+    private void compare(TopicSnapshot topics, Times times) {
         Map<String, QueryTable> results = new HashMap<>();
         views.forEach(view -> results.put(view.result().topic(), new QueryTable(view.result(), format)));
         try (RowComparison comparison = topics.newComparison();
                 RowComparison computed = topics.newComparison()) {
             results.values().forEach(result -> topics.addTo(comparison, result, findings));
-            compute(topics, (topic, partition, key, value, timeMs, headers) -> {
+            compute(topics, times, (topic, partition, key, value, timeMs, headers) -> {
                 if (results.containsKey(topic)) {
                     computed.expected(results.get(topic).row(new RecordHeaders(headers), key, value));
                 }
@@ -197,7 +238,7 @@ final class QueryCheck {
     }
 
     /** The stores share the memory of the worker's jobs. After a kill, the worker deletes their folder as that of a job that has left. */
-    private void compute(TopicSnapshot topics, RecordCollector output) {
+    private void compute(TopicSnapshot topics, Times times, RecordCollector output) {
         JobState state = worker.jobState();
         MemoryBudget memory = state.memory(
                 MemoryBudget.class,
@@ -219,6 +260,7 @@ final class QueryCheck {
             };
             var tasks = new QueryTasks(
                     topology.plan(), inputs, FailureResponse.CONTINUE, storages, share::allowance, output);
+            tasks.setTimes(times);
             long[] rows = {0};
             for (Table table : new QueryPlan(views, null, 1).tables()) {
                 topics.pulse().step("computing " + job.connector() + " from " + table.topic());
