@@ -18,6 +18,7 @@ import dev.millrace.sql.translate.QueryPlans;
 import dev.millrace.sql.translate.QueryTopology;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.process.FailureResponse;
+import dev.millrace.streams.process.progress.QueryClock;
 import dev.millrace.streams.record.topic.Format;
 import dev.millrace.streams.record.topic.TopicFormat;
 import dev.millrace.streams.state.table.MemoryStorage;
@@ -114,6 +115,8 @@ public final class LiveQuery {
                         rows.accept(key, value);
                     }
                 });
+        long nowMs = System.currentTimeMillis();
+        tasks.setTimes(new QueryClock.Times(nowMs, nowMs));
     }
 
     private MemoryStorage newStorage() {
