@@ -101,8 +101,7 @@ public final class NextChange {
         return phases.isEmpty()
                 || (toMs - fromMs <= JUMP_MS_MAX
                         && valuesAt(phases, row, fromMs).equals(valuesAt(phases, row, toMs)))
-                || (holdsAt(answer, row, fromMs - marginMs)
-                        && holdsAt(answer, row, toMs + marginMs));
+                || (holdsAt(answer, row, fromMs - marginMs) && holdsAt(answer, row, toMs + marginMs));
     }
 
     private boolean holdsAt(List<?> answer, @Nullable Object[] row, long timeMs) {

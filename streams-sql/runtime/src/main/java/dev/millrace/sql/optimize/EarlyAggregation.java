@@ -91,7 +91,7 @@ final class EarlyAggregation {
                         .noneMatch(call -> call.distinct() || call.kind().needsAllValues())) {
             for (int input = 0; input < 2; input++) {
                 var split = new Split(aggregate, values, join, input);
-                if (split.savesRows() && !join.contains(EarlyAggregation::dependsOnTime)) {
+                if (split.savesRows() && !join.dependsOnEventTime()) {
                     return split.inTwoSteps();
                 }
             }
@@ -104,12 +104,6 @@ final class EarlyAggregation {
                 && join.condition() == null
                 && !join.keys().isEmpty()
                 && !inLoops.contains(join);
-    }
-
-    private static boolean dependsOnTime(Node node) {
-        return node instanceof Window
-                || node instanceof Session
-                || (node instanceof Join join && (join.lookup() || join.interval() != null));
     }
 
     /** A group would merge 1.0 with 1.00, and 0 with -0, which later expressions can tell apart. */

@@ -52,7 +52,7 @@ public record Nodes(Variables variables) {
 
     public Node of(Relation relation, List<Expression> values, List<String> names) {
         Relation rewritten = FilterPushdown.push(relation, List.of());
-        Node root = atLeast(rewritten, values).project(values, names);
+        Node root = atLeast(new AsOfJoins(variables).apply(rewritten), values).project(values, names);
         List<Node> level = List.of(root);
         for (int depth = 0; !level.isEmpty(); depth++) {
             if (depth == DEPTH_MAX) {
