@@ -74,8 +74,7 @@ public final class StepLeader {
         this.isOutdated = isOutdated;
         this.wallClockMs = wallClockMs;
         this.lastTickMs = lastTickMs;
-        this.round =
-                new StepRound(term, 0, Phase.ROLL_CALL, Map.of(), 0, lastTickMs.applyAsLong(wallClockMs.getAsLong()));
+        this.round = new StepRound(term, 0, Phase.ROLL_CALL, Map.of(), 0, -1);
     }
 
     StepRound round() {
@@ -139,7 +138,7 @@ public final class StepLeader {
         if (round.phase() == Phase.LOAD && round.ends().equals(loaded)) {
             return false;
         }
-        round = round.next(Phase.LOAD, loaded);
+        round = round.nextLoad(loaded, lastTickMs.applyAsLong(wallClockMs.getAsLong()));
         return true;
     }
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param number counts the rounds of the term
  * @param ends the offsets to read to, of stepped input and of the job's own topics
  * @param timeMs the leader's wall clock when the step began, which is {@code now()} for all tasks; 0 before the first step
- * @param tickMs the time of a query's last tick; -1 if the job has no ticks
+ * @param tickMs the time of a query's last tick; -1 in a roll call, and if the job has no ticks
  */
 public record StepRound(
         String term, long number, Phase phase, Map<TopicPartition, Long> ends, long timeMs, long tickMs) {
@@ -30,6 +30,10 @@ public record StepRound(
 
     StepRound next(Phase nextPhase, Map<TopicPartition, Long> nextEnds) {
         return new StepRound(term, number + 1, nextPhase, nextEnds, timeMs, tickMs);
+    }
+
+    StepRound nextLoad(Map<TopicPartition, Long> nextEnds, long nextTickMs) {
+        return new StepRound(term, number + 1, Phase.LOAD, nextEnds, timeMs, nextTickMs);
     }
 
     StepRound nextStep(Map<TopicPartition, Long> nextEnds, long wallClockMs, long nextTickMs) {

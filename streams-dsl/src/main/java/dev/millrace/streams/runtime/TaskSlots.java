@@ -112,11 +112,16 @@ final class TaskSlots {
         runningTasks.forEach(this::applyLimits);
     }
 
-    /** Passes a query's last tick to tasks that take no steps. The others have it from the leader of their step. */
+    /**
+     * Passes a query's last tick to tasks that take no steps. The others have it from their leader, which must learn of this instance's start
+     * before the roll call ends. Otherwise a second tick would rewrite the first load.
+     */
     void followTicks() {
-        if (engine.ticks != null && stepping == Stepping.NONE) {
-            long tickMs = engine.lastTickMs(System.currentTimeMillis());
-            runningTasks.forEach(task -> task.graph().setTick(tickMs));
+        if (engine.ticks != null) {
+            long tickMs = engine.ticks.lastTickMs(System.currentTimeMillis());
+            if (stepping == Stepping.NONE) {
+                runningTasks.forEach(task -> task.graph().setTick(tickMs));
+            }
         }
     }
 

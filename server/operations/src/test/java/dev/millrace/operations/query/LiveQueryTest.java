@@ -111,6 +111,7 @@ class LiveQueryTest {
             SELECT o.id, country FROM orders o JOIN customers FOR SYSTEM_TIME AS OF now() c ON c.id = customer ORDER BY 1 | 1 DE, 2 NL, 3 DE
             SELECT count(*), max(id) FROM orders WHERE id > 9 | 0 null
             SELECT 6 / (3 - id) FROM customers ORDER BY 1 | 3, 6
+            SELECT id FROM customers WHERE current_date > date '2025-01-01' ORDER BY 1 | 1, 2
             """)
     void answers_in_the_order_of_the_query(String sql, String rows) {
         assertThat(answer(sql)).isEqualTo(rows);
