@@ -17,10 +17,15 @@ import org.junit.jupiter.api.Test;
 class CalcitePlannerTest {
 
     private static final Tables TABLES = new Tables()
-            .with("shop.orders", "id int, customer int, amount int", true, "id")
+            .with("shop.orders", "id int, customer int, amount int, currency text, placed timestamptz", true, "id")
+            .with("rates", "currency text, since timestamptz, rate numeric", true, "currency", "since")
             .with("shop.customers", "id int, country text", true, "id")
             .with("order_lines", "order_id int, item text, count int", true)
-            .with("tickets", "id int, level foreign enum, host foreign inet, details json", true, "id")
+            .with(
+                    "tickets",
+                    "id int, level foreign enum, host foreign inet, details json, opened date, closed date",
+                    true,
+                    "id")
             .with("staff", "id int, boss int, name text", true, "id")
             .with("clicks", "page text, ts timestamptz", false);
 
@@ -42,6 +47,8 @@ class CalcitePlannerTest {
                         List.of("id"),
                         List.of("id"),
                         List.of("page"),
+                        List.of("id"),
+                        List.of("id"),
                         List.of(),
                         List.of("window_start", "page"));
     }
