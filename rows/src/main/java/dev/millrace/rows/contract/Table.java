@@ -1,6 +1,7 @@
 package dev.millrace.rows.contract;
 
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -15,12 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param mayBeEmpty whether the table has no rows, or a filter may drop them all
  * @param isMirrored whether a mirror keeps the topic equal to the table
  * @param untyped the columns whose types no value has shown
+ * @param collations by column. That of MySQL is its name. That of PostgreSQL is its name and its locale, as in {@code default: en_US.UTF-8}
+ *     or {@code caseless: und-u-ks-level2-x-icu nondeterministic}; one with ICU's custom rules ends in {@code with rules}
  */
 public record Table(
-        @Nullable String name, SinkRecord record, boolean mayBeEmpty, boolean isMirrored, Set<String> untyped) {
+        @Nullable String name,
+        SinkRecord record,
+        boolean mayBeEmpty,
+        boolean isMirrored,
+        Set<String> untyped,
+        Map<String, String> collations) {
 
     public Table(SinkRecord record) {
-        this(null, record, false, false, Set.of());
+        this(null, record, false, false, Set.of(), Map.of());
     }
 
     public Table(String topic, @Nullable Schema keySchema, @Nullable Schema valueSchema) {
@@ -32,22 +40,26 @@ public record Table(
     }
 
     public Table withName(String other) {
-        return new Table(other, record, mayBeEmpty, isMirrored, untyped);
+        return new Table(other, record, mayBeEmpty, isMirrored, untyped, collations);
     }
 
     public Table withRecord(SinkRecord other) {
-        return new Table(name, other, mayBeEmpty, isMirrored, untyped);
+        return new Table(name, other, mayBeEmpty, isMirrored, untyped, collations);
     }
 
     public Table withMayBeEmpty(boolean other) {
-        return new Table(name, record, other, isMirrored, untyped);
+        return new Table(name, record, other, isMirrored, untyped, collations);
     }
 
     public Table withMirrored(boolean other) {
-        return new Table(name, record, mayBeEmpty, other, untyped);
+        return new Table(name, record, mayBeEmpty, other, untyped, collations);
     }
 
     public Table withUntyped(Collection<String> columns) {
-        return new Table(name, record, mayBeEmpty, isMirrored, Set.copyOf(columns));
+        return new Table(name, record, mayBeEmpty, isMirrored, Set.copyOf(columns), collations);
+    }
+
+    public Table withCollations(Map<String, String> others) {
+        return new Table(name, record, mayBeEmpty, isMirrored, untyped, Map.copyOf(others));
     }
 }

@@ -31,6 +31,18 @@ class MariaDbDescribedCopyTest extends DescribedCopySuite {
     }
 
     @Test
+    void a_description_has_the_collations_of_its_columns() {
+        source("create table t (id int primary key, a text, b char(2) collate utf8mb4_bin) default charset latin1");
+
+        assertThat(new JdbcSourceConnector()
+                        .describe(copy.source.set("table.patterns=t", "topic.prefix=p").settings)
+                        .get(0)
+                        .collations())
+                .containsEntry("a", "latin1_swedish_ci")
+                .containsEntry("b", "utf8mb4_bin");
+    }
+
+    @Test
     void the_statement_of_a_copy_equals_that_of_its_source() {
         source("""
                 create table `a, b` (id smallint unsigned not null auto_increment, name varchar(20) character set latin1 default 'it''s, (so',

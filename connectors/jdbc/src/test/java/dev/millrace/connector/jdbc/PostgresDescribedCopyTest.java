@@ -143,6 +143,24 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
                 .containsExactly("ENUM", "ENUM", "jsonb", "bpchar", "point");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"table.patterns=t", "query=select * from t"})
+    void a_description_has_the_collations_of_its_columns(String selection) {
+        source("""
+                create schema own;
+                create collation own."Caseless" (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+                create domain word as text collate "C";
+                create table t (id int primary key, a varchar(9) collate "de-x-icu", b text[] collate own."Caseless", c word)""");
+
+        assertThat(new JdbcSourceConnector()
+                        .describe(copy.source.set(selection, "topic.prefix=p").settings)
+                        .get(0)
+                        .collations())
+                .containsEntry("a", "de-x-icu: de-x-icu")
+                .containsEntry("b", "Caseless: und-u-ks-level2-x-icu nondeterministic")
+                .containsEntry("c", "C: C");
+    }
+
     @Test
     void an_enum_that_the_sink_has_made_gets_new_labels() {
         source(

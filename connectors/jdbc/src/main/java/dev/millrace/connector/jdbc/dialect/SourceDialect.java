@@ -107,6 +107,16 @@ public interface SourceDialect {
         return null;
     }
 
+    /**
+     * Returns a query for the {@linkplain dev.millrace.rows.contract.Table#collations collation} of each of a relation's columns, that reads
+     * no row; or null. Its cells are in the order of the columns, and null for those without a collation.
+     *
+     * @param from a FROM clause that gives the relation this alias
+     */
+    default @Nullable String collationsQuery(List<String> columns, String from, String alias) {
+        return null;
+    }
+
     /** Returns SQL for a value as text that the database reads back without loss. */
     default String asText(String expression) {
         return "CAST(" + expression + " AS VARCHAR)";

@@ -137,6 +137,12 @@ record MySqlSourceDialect(SqlTypes types) implements SourceDialect {
         return "SELECT table_rows FROM information_schema.tables WHERE table_schema = ? AND table_name = ? AND table_rows IS NOT NULL";
     }
 
+    @Override
+    public String collationsQuery(List<String> columns, String from, String alias) {
+        return "SELECT COLLATION(%s) FROM (SELECT 1) one LEFT JOIN (SELECT %s %s LIMIT 0) %s ON FALSE"
+                .formatted(String.join("), COLLATION(", columns), String.join(", ", columns), from, alias);
+    }
+
     /** MariaDB's driver fails on a result with MySQL's VECTOR, so a subquery turns that into bytes. */
     @Override
     public String readable(Database database, String table, Collection<TableColumn> columns) {

@@ -180,6 +180,29 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
                 WHERE NOT (typtype = 'd' OR (typelem <> 0 AND typlen < 0)) ORDER BY place""".formatted(from, alias, String.join("), pg_typeof(", columns));
     }
 
+    /** The columns of the catalogs differ between versions, so they are read as JSON. A default that sorts by code points is no collation. */
+    @Override
+    public String collationsQuery(List<String> columns, String from, String alias) {
+        return """
+                SELECT (
+                  SELECT c.collname || ': ' || l.locale || CASE WHEN c.collisdeterministic THEN '' ELSE ' nondeterministic' END
+                    || CASE WHEN coalesce(j ->> 'collicurules', j ->> 'daticurules') IS NULL THEN '' ELSE ' with rules' END
+                  FROM pg_collation c JOIN pg_database d ON d.datname = current_database(),
+                    LATERAL (SELECT CASE c.collprovider WHEN 'd' THEN to_jsonb(d) ELSE to_jsonb(c) END) catalog (j),
+                    LATERAL (SELECT CASE coalesce(j ->> 'collprovider', j ->> 'datlocprovider')
+                      WHEN 'b' THEN 'C'
+                      WHEN 'i' THEN coalesce(j ->> 'colllocale', j ->> 'colliculocale', j ->> 'collcollate', j ->> 'datlocale', j ->> 'daticulocale') || '-x-icu'
+                      ELSE coalesce(j ->> 'collcollate', j ->> 'datcollate') END) l (locale)
+                  WHERE strpos(u.name, c.collname) > 0
+                    AND u.name = CASE WHEN pg_collation_is_visible(c.oid) THEN '' ELSE c.collnamespace::regnamespace || '.' END || quote_ident(c.collname)
+                    AND c.collencoding IN (-1, d.encoding) AND NOT (c.collprovider = 'd' AND l.locale ~* '^(C|POSIX|C[.]UTF-{0,1}8)$')
+                  LIMIT 1)
+                FROM unnest((SELECT ARRAY[pg_collation_for(%s::text)] COLLATE "C" FROM (SELECT) one LEFT JOIN (SELECT %s %s) %s ON FALSE))
+                  WITH ORDINALITY u (name, place)
+                ORDER BY u.place""".formatted(
+                        String.join("::text), pg_collation_for(", columns), String.join(", ", columns), from, alias);
+    }
+
     /** The driver's {@code adaptiveFetch} guesses from earlier rows, and its {@code maxResultBuffer} ends the connection. */
     @Override
     public String countdown(String first) {

@@ -70,7 +70,9 @@ public final class TableDescriptions {
         Map<String, String> types = isStored ? Map.of() : definitions.typesOf(source.subject(), relation, relations);
         var records =
                 RelationRecords.of(planner, source, rows -> DefinedTable.withTypeNames(defined.apply(rows), types));
-        Table table = records.factory().describe(records.schema());
+        Table table = records.factory()
+                .describe(records.schema())
+                .withCollations(definitions.collationsOf(source.subject(), relation, relations));
         TableName name = relation.table();
         // The first row of a view may take as long as all of them.
         boolean isEmpty = isStored && !relations.hasRow(relation, "1 = 1");

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -175,6 +176,26 @@ public record Relations(Session session, Dialect dialect) {
         Map<String, String> names = new HashMap<>();
         session.list(query, row -> row.getString(1)).forEach(type -> names.put(columns.get(names.size()), type));
         return names;
+    }
+
+    /** Returns the collations of a relation's columns; none if the database does not tell them. */
+    public Map<String, String> collations(Relation relation) {
+        List<String> columns = relation.columnNames();
+        String query = session.dialect()
+                .collationsQuery(columns.stream().map(this::sql).toList(), relation.from(), Relation.ALIAS);
+        return query == null
+                ? Map.of()
+                : session.query(Sql.of(query), rows -> {
+                    Map<String, String> collations = new HashMap<>();
+                    Iterator<String> names = columns.iterator();
+                    while (rows.next()) {
+                        for (int cell = 1; cell <= rows.getMetaData().getColumnCount(); cell++) {
+                            collations.put(names.next(), rows.getString(cell));
+                        }
+                    }
+                    collations.values().removeIf(Objects::isNull);
+                    return collations;
+                });
     }
 
     /** Returns whether two rows have the same primary key, as those of a parent and its children may. */

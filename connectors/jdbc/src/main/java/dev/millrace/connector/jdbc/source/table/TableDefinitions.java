@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -113,15 +114,29 @@ public final class TableDefinitions {
 
     /** Returns the types of the columns of a view or a query, which have no definitions. */
     public Map<String, String> typesOf(Term subject, Relation relation, Relations relations) {
+        return forQueries(
+                subject, "types", "takes enums as text", () -> isOn() ? relations.typeNames(relation) : Map.of());
+    }
+
+    /** Returns the collations of a relation's columns. A definition has only those that are not the default. */
+    public Map<String, String> collationsOf(Term subject, Relation relation, Relations relations) {
+        return forQueries(
+                subject, "collations", "compares its text by code points", () -> relations.collations(relation));
+    }
+
+    private Map<String, String> forQueries(
+            Term subject, String facts, String consequence, Supplier<Map<String, String>> reading) {
         try {
-            return isOn() ? relations.typeNames(relation) : Map.of();
+            return reading.get();
         } catch (JdbiException e) {
             if (database.isTransient(e)) {
                 throw e;
             }
             Code.LEFT_OUT.warn(
-                    "The types of {} can't be read, so a job in SQL takes enums as text: {}",
+                    "The {} of {} can't be read, so a job in SQL {}: {}",
+                    facts,
                     subject,
+                    consequence,
                     database.explain(e));
             return Map.of();
         }
