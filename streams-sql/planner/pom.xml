@@ -106,6 +106,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Sorts text by collations. The program fetches this version at its first use: see Collators. -->
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+      <version>79.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.duckdb</groupId>
       <artifactId>duckdb_jdbc</artifactId>
       <version>${duckdb.version}</version>

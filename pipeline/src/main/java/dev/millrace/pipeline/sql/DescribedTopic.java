@@ -7,6 +7,7 @@ import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Table;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Field;
@@ -33,6 +34,14 @@ public record DescribedTopic(
 
     public DescribedTopic from(@Nullable String table) {
         return new DescribedTopic(topic, columns, key, table);
+    }
+
+    DescribedTopic collated(Map<String, String> collations) {
+        List<Column> own = columns.stream()
+                .map(column ->
+                        new Column(column.name(), column.type().collated(collations.get(column.name())), column.mark()))
+                .toList();
+        return new DescribedTopic(topic, own, key, origin);
     }
 
     /** Describes a table that a plan reads. The key may name other columns than those. */

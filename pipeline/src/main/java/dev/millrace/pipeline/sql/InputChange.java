@@ -92,7 +92,10 @@ public record InputChange(List<String> columns, boolean widens) {
         return plan.tables().stream()
                 .filter(table -> !derived.contains(table.topic()))
                 .flatMap(table -> table.columns().stream()
-                        .map(column -> new Column(table.name() + "." + column.name(), column.type(), column.mark())))
+                        .map(column -> new Column(
+                                table.name() + "." + column.name(),
+                                column.type().collated(null),
+                                column.mark())))
                 .toList();
     }
 

@@ -152,7 +152,8 @@ public final class SqlTypes {
                 TypeBounds.of(first.kind()).join(TypeBounds.of(second.kind())).commonType();
         return switch (kind) {
             case ARRAY, MAP, STRUCT -> new SqlType(kind, 0, 0, wider(first.members(), second.members()));
-            case STRING, JSON, FLOAT64 -> SqlType.of(kind);
+            case STRING, JSON, FLOAT64 ->
+                SqlType.of(kind).collated(first.collation() == null ? second.collation() : first.collation());
             default -> Functions.commonType(List.of(new Reference(0, first), new Reference(1, second)));
         };
     }

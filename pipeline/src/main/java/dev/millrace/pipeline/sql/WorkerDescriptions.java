@@ -28,8 +28,9 @@ public record WorkerDescriptions(WorkerConfig worker, TableCheck tables, Secrets
     public List<DescribedTopic> of(Request request) {
         if (request.topic() == null) {
             return tables.written(request.config()).stream()
-                    .map(table ->
-                            DescribedTopic.of(table.record(), table.untyped()).from(table.name()))
+                    .map(table -> DescribedTopic.of(table.record(), table.untyped())
+                            .collated(table.collations())
+                            .from(table.name()))
                     .toList();
         }
         Map<String, Object> settings = serdeSettings(request.config());

@@ -25,21 +25,15 @@ final class Postgres {
     private final Path folder;
 
     Postgres(Path folder) throws IOException, InterruptedException, SQLException {
+        this(folder, "--locale-provider=builtin", "--builtin-locale=C.UTF-8");
+    }
+
+    /** Takes the two options of initdb for another default collation. */
+    Postgres(Path folder, String provider, String locale) throws IOException, InterruptedException, SQLException {
         assumeTrue(Files.isDirectory(HOME), "no PostgreSQL in " + HOME + ": .ci/run installs it");
         this.folder = folder;
         int port = FreePorts.next();
-        run(
-                "initdb",
-                "-U",
-                "postgres",
-                "-A",
-                "trust",
-                "-E",
-                "UTF8",
-                "--no-sync",
-                "--locale=C",
-                "--locale-provider=builtin",
-                "--builtin-locale=C.UTF-8");
+        run("initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "--locale=C", provider, locale);
         run(
                 "pg_ctl",
                 "start",

@@ -37,7 +37,10 @@ public final class Tables implements Catalog {
     }
 
     private static SqlType type(String name) {
-        if (name.startsWith("foreign ")) {
+        if (name.contains(" COLLATE ")) {
+            String[] parts = name.split(" COLLATE ", 2);
+            return type(parts[0]).collated(parts[1]);
+        } else if (name.startsWith("foreign ")) {
             return SqlType.textOf(name.substring("foreign ".length()));
         }
         String[] parts = name.split("[(,)]");

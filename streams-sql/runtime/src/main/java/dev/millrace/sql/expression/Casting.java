@@ -32,12 +32,17 @@ final class Casting {
 
     /** Returns whether each value is an equal value of the other type. */
     static boolean keepsValue(SqlType from, SqlType to) {
-        return isIdentity(
-                Types.isWhole(from) && to.kind() == ValueType.DECIMAL ? Types.widened(from, to.kind()) : from, to);
+        return (from.equals(SqlType.DAY_TIME) && to.kind() == ValueType.DURATION)
+                || isIdentity(
+                        Types.isWhole(from) && to.kind() == ValueType.DECIMAL ? Types.widened(from, to.kind()) : from,
+                        to);
     }
 
     /** Returns whether each Java value is one of the other type too. */
     static boolean isIdentity(SqlType from, SqlType to) {
+        if (to.equals(Money.TYPE)) {
+            return from.equals(to);
+        }
         if (from.kind() != to.kind()) {
             return Types.isWhole(to) && Types.widens(from.kind(), to.kind());
         }
@@ -54,6 +59,15 @@ final class Casting {
     static Binding.Unary<Object> of(SqlType from, SqlType to) {
         if (isIdentity(from, to)) {
             return value -> value;
+        }
+        if (to.equals(Money.TYPE)
+                && (from.kind() == ValueType.STRING || Types.widens(from.kind(), ValueType.DECIMAL))) {
+            return Money::of;
+        } else if (from.equals(Money.TYPE) && to.kind() == ValueType.DECIMAL) {
+            return value -> fit(Money.amount((String) value), to);
+        } else if (from.equals(Money.TYPE) || to.equals(Money.TYPE)) {
+            throw new SqlException(
+                    Types.name(from) + " can't be cast to " + Types.name(to) + ": cast it to numeric first");
         }
         if (to.kind() == ValueType.STRING) {
             return from.kind() == ValueType.BOOLEAN ? Object::toString : value -> TextForms.write(value, from);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Evaluators {
 
     private static final Set<String> NEVER_FAILING = Set.of(
-            "and or not = <> < <= > >= in case coalesce nullif greatest least row field item array lower upper length"
+            "and or not = <> < <= > >= in case coalesce nullif collate greatest least row field item array lower upper length"
                     .split(" "));
 
     record Constant(@Nullable Object value) implements Evaluator {
@@ -53,6 +53,10 @@ public final class Evaluators {
         if (!(expression instanceof Call call) || Now.isPresent(call)) {
             return false;
         }
+        if (ComparisonKeys.isSafe(call)) {
+            // This comes before the test of constants, which would load a collation's library.
+            return mayFail(call.arguments().get(0));
+        }
         if (isConstant(call)) {
             return !(of(call) instanceof Constant);
         }
@@ -61,6 +65,7 @@ public final class Evaluators {
             case "cast" -> Casting.keepsValue(arguments.get(0).type(), call.type());
             case "like", "ilike", "similar", "~", "~*" ->
                 arguments.stream().skip(1).allMatch(Literal.class::isInstance);
+            case "months of", "days of", "time of" -> true;
             default -> call.function().startsWith("is ") || NEVER_FAILING.contains(call.function());
         };
         return !isSafe || arguments.stream().anyMatch(Evaluators::mayFail);

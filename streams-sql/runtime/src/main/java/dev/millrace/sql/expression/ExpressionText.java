@@ -58,7 +58,7 @@ public final class ExpressionText {
     private static String call(Call call, List<Column> columns) {
         String name = UserFunction.nameOf(call.function());
         int precedence = precedence(call);
-        boolean isSuffix = name.equals("cast") || name.equals("field") || name.equals("item");
+        boolean isSuffix = name.matches("cast|field|item|collate");
         List<String> parts = new ArrayList<>();
         for (Expression argument : call.arguments()) {
             boolean chains = isSuffix
@@ -71,6 +71,8 @@ public final class ExpressionText {
         String word = name.toUpperCase(Locale.ROOT).replace("SIMILAR", "SIMILAR TO");
         return switch (name) {
             case "cast" -> parts.get(0) + "::" + of(call.type());
+            case "collate" ->
+                parts.get(0) + " COLLATE \"" + Types.element(call.type()).collation() + "\"";
             case "field" -> parts.get(0) + "." + parts.get(1).replace("'", "");
             case "item" -> parts.get(0) + "[" + parts.get(1) + "]";
             case "array" -> "ARRAY" + parts;

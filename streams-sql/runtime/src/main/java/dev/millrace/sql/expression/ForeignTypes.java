@@ -1,5 +1,6 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.SqlException;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForeignTypes {
 
-    private static final Set<String> ORDERING = Set.of("<", "<=", ">", ">=", "greatest", "least");
     private static final Set<String> EQUALITIES = Set.of("=", "<>", "is distinct from", "is not distinct from");
     private static final Set<String> HARMLESS = Set.of(
             "is null,is not null,coalesce,case,single_value,item,cardinality,array_length,lower,upper,row".split(","));
@@ -26,7 +26,9 @@ public final class ForeignTypes {
     }
 
     public static void requireOrder(SqlType type, String use) {
-        if (foreign(type) != null) {
+        if (Types.element(type).equals(SqlType.JSONB)) {
+            throw new SqlException(use + " does not know the order of jsonb: take a part of the value with ->>");
+        } else if (foreign(type) != null && !Types.element(type).equals(Money.TYPE)) {
             throw new SqlException(use + " does not know the order of the source's type " + Types.name(type)
                     + ": number the values with CASE, or cast them to text");
         }
@@ -43,12 +45,14 @@ public final class ForeignTypes {
         for (Expression argument : arguments) {
             SqlType type = argument.type();
             String foreign = foreign(type);
-            if (ORDERING.contains(function)) {
+            if (ComparisonKeys.ORDERS.contains(function)) {
                 requireOrder(type, function);
             } else if (foreign != null
                     && !foreign.equals(SqlType.ENUM)
                     && !HARMLESS.contains(function)
                     && !Family.DOCUMENTS.has(function)
+                    && !(Types.element(type).equals(Money.TYPE)
+                            && (function.equals("array") || ComparisonKeys.EQUALITIES.contains(function)))
                     && !isExactEquality(function, type, arguments)) {
                 throw unsupported(function, type);
             }
@@ -56,8 +60,8 @@ public final class ForeignTypes {
     }
 
     static SqlException unsupported(String function, SqlType type) {
-        return new SqlException(
-                function + " does not support the source's type " + Types.name(type) + ": cast it to text");
+        return new SqlException(function + " does not support the source's type " + Types.name(type) + ": cast it to "
+                + (type.equals(Money.TYPE) ? "numeric or text" : "text"));
     }
 
     private static boolean isExactEquality(String function, SqlType type, List<Expression> arguments) {
@@ -67,10 +71,8 @@ public final class ForeignTypes {
     }
 
     private static @Nullable String foreign(SqlType type) {
-        return switch (type.kind()) {
-            case ARRAY -> foreign(Types.member(type, 0));
-            case STRING -> type.foreign();
-            default -> null;
-        };
+        return Types.element(type).kind() == ValueType.STRING
+                ? Types.element(type).foreign()
+                : null;
     }
 }

@@ -77,10 +77,14 @@ public final class Functions {
         if (name.equals(AS_ENUM)) {
             return ForeignTypes.requireEnum(arguments.get(0), (Literal) arguments.get(1));
         }
+        Expression ofMoney = Money.arithmetic(name, arguments);
+        if (ofMoney != null) {
+            return ofMoney;
+        }
         ForeignTypes.check(name, arguments);
         return switch (name) {
             case "=", "<>", "<", "<=", ">", ">=", "is distinct from", "is not distinct from" ->
-                resolve(name, compared(arguments));
+                resolve(name, byLengths(arguments));
             case "is null", "is not null" -> nullTest(name, arguments.get(0));
             case "age" ->
                 resolve(
@@ -177,11 +181,11 @@ public final class Functions {
                         : Decimals.type(Math.max(number.precision(), number.scale()), number.scale()));
     }
 
-    /** Returns an interval, which is a duration unless it has months. */
+    /** Returns an interval in the narrowest of its {@linkplain Intervals types}. */
     public static Expression interval(@Nullable String text) {
         Object value = TextInput.valueOf(new Literal(text, SqlType.of(ValueType.INTERVAL)));
-        boolean hasMonths = value != null && Interval.of(value).months() != 0;
-        return cast(new Literal(text, Types.TEXT), SqlType.of(hasMonths ? ValueType.INTERVAL : ValueType.DURATION));
+        return cast(
+                new Literal(text, Types.TEXT), Intervals.typeOf(value == null ? Interval.ZERO : Interval.of(value)));
     }
 
     /** Returns an interval of a type with fields, such as {@code day to hour}. */
@@ -238,6 +242,15 @@ public final class Functions {
         List<Expression> ofJson = new ArrayList<>(arguments);
         ofJson.set(0, cast(arguments.get(0), SqlType.of(ValueType.JSON)));
         return cast(resolve("->", ofJson), arguments.get(0).type());
+    }
+
+    /** Compares intervals without months as durations, which joins and the optimizer know. */
+    private static List<Expression> byLengths(List<Expression> values) {
+        return Types.common(values).equals(SqlType.DAY_TIME)
+                ? values.stream()
+                        .map(value -> cast(value, SqlType.of(ValueType.DURATION)))
+                        .toList()
+                : compared(values);
     }
 
     /** A real meets other numbers as a double, though their common type is real. */

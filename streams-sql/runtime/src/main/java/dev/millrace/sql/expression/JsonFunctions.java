@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonFunctions {
 
     static final String NAMES = """
-            ->, ->>, #>, #>>, ?, @>, <@, jsonb, json_value, json_typeof, jsonb_typeof, json_array_length, jsonb_array_length,
+            ->, ->>, #>, #>>, ?, ?|, ?&, @>, <@, jsonb, json_value, json_typeof, jsonb_typeof, json_array_length, jsonb_array_length,
             json_extract_path, jsonb_extract_path, json_extract_path_text, jsonb_extract_path_text,
             json_array_elements, jsonb_array_elements, json_array_elements_text, jsonb_array_elements_text,
             json_each, jsonb_each, json_each_text, jsonb_each_text, jsonb_concat, jsonb_delete, jsonb_strip_nulls""";
@@ -38,7 +38,9 @@ final class JsonFunctions {
             case "#>" -> is.two("json, text[]: json", JsonFunctions::follow);
             case "#>>" ->
                 is.two("json, text[]: text", (String json, List<?> path) -> JsonText.unquoted(follow(json, path)));
-            case "?" -> is.two("json, text: bool", JsonFunctions::has);
+            case "?" -> is.<String, String>two("json, text: bool", JsonFunctions::has);
+            case "?|", "?&" ->
+                is.two("json, text[]: bool", (String json, List<?> texts) -> has(json, texts, name.equals("?&")));
             case "@>" -> is.two("json, json: bool", JsonFunctions::contains);
             case "<@" -> is.two("json, json: bool", (String part, String whole) -> contains(whole, part));
             case "json_extract_path" -> is.many("json, text...: json", JsonFunctions::extract);
@@ -86,6 +88,16 @@ final class JsonFunctions {
         return json.type().equals("object")
                 ? json.members().containsKey(text)
                 : contains(document, JsonText.quoted(text));
+    }
+
+    /** Returns whether a document has all of some texts, or else any of them. Nulls among them don't count. */
+    private static boolean has(String document, List<?> texts, boolean wantsAll) throws ValueException {
+        for (Object text : texts) {
+            if (text != null && has(document, (String) text) != wantsAll) {
+                return !wantsAll;
+            }
+        }
+        return wantsAll;
     }
 
     /** Only at the top level does an array contain a value that is no array. */

@@ -20,8 +20,8 @@ final class LogicFunctions {
 
     static final String NAMES = """
             and, or, not, =, <>, <, <=, >, >=, is null, is not null, is true, is not true, is false, is not false,
-            is distinct from, is not distinct from, in, case, coalesce, nullif, greatest, least, cast, single_value, sort_key,
-            error of""";
+            is distinct from, is not distinct from, in, case, coalesce, nullif, greatest, least, cast, single_value, sort_key, error of,
+            collate, comparison_key, key_and_value, value_of_key""";
 
     private LogicFunctions() {}
 
@@ -47,10 +47,11 @@ final class LogicFunctions {
                         "T...: T",
                         call -> largest(call, ValueOrder.of(call.type(0)).reversed()));
             case "cast" -> is.form("any: any", call -> call.one(Casting.of(call.type(0), call.resultType())));
+            case Collations.COLLATE -> is.form("any: any", call -> call.operands()[0]);
             case "single_value" -> is.form("bigint, T: T", call -> call.many(0, LogicFunctions::singleValue));
             case "sort_key" -> is.form("any, bool, bool: text", call -> call.many(0, a -> sortKey(a, call.type(0))));
             case "error of" -> is.form("any...: text", call -> firstError(call.operands()));
-            default -> throw new AssertionError(name);
+            default -> ComparisonKeys.declare(name, is);
         }
     }
 

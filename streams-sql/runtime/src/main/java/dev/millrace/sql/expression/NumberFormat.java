@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 final class NumberFormat {
     private static final Pattern PART =
             Pattern.compile("(?s)\"[^\"\\\\]*\"|FM|fm|MI|mi|PL|pl|PR|pr|SG|sg|SP|sp|RN|rn|TH|th|EEEE|eeee|.");
-    private static final Pattern UNSUPPORTED = Pattern.compile("[BC\"\\\\]|SP|RN|EEEE");
+    private static final Pattern UNSUPPORTED = Pattern.compile("[BCV\"\\\\]|SP|RN|EEEE");
     private static final int REAL_DIGITS = 6;
     private static final int DOUBLE_DIGITS = 15;
 
@@ -31,9 +31,6 @@ final class NumberFormat {
     private final String places;
 
     private final int wholePlaces;
-
-    /** The places behind V, each of which multiplies the number by ten. */
-    private final int shift;
 
     /** The pattern for the sign; empty without one. */
     private final String sign;
@@ -55,16 +52,16 @@ final class NumberFormat {
             Operands.require(
                     !UNSUPPORTED.matcher(part.key).matches(),
                     "has the unsupported pattern " + part.key,
-                    "use 9 0 . , D G L V S MI PL SG PR TH FM, and put text in double quotes");
+                    "use 9 0 . , D G L S MI PL SG PR TH FM, and put text in double quotes");
         }
         places = keys("[90.]");
         wholePlaces = (places + ".").indexOf('.');
-        shift = keys("[90V]").replaceFirst("^[90]*V?", "").length();
         sign = keys("S|MI|SG|PR");
         signFollows = !keys("[90.S]").matches("\\d*S\\d.*");
         blank = keys("FM").isEmpty() ? " " : "";
         Operands.require(
-                keys("[90.]|PR").matches("(\\d++|\\d*+\\.\\d++)(PR)?") && keys("[.V]").length() <= 1 && keys("S|MI|SG|PR|PL").matches("|S|(MI)?(PL)?|PLMI|SG|PR"),
+                keys("[90.]|PR").matches("(\\d++|\\d*+\\.\\d++)(PR)?")
+                        && keys("S|MI|SG|PR|PL").matches("|S|(MI)?(PL)?|PLMI|SG|PR"),
                 "is no format of a number",
                 "write it as in FM9,990.00, with one sign at most");
     }
@@ -84,15 +81,15 @@ final class NumberFormat {
     private String write(Number number, ValueType kind) throws ValueException {
         int scale = Math.max(0, places.length() - wholePlaces - 1);
         if (number instanceof Double floating) {
-            Operands.require(Double.isFinite(floating * StrictMath.pow(10, shift)), "is no finite number");
-            BigDecimal exact = new BigDecimal(Math.abs(floating) * StrictMath.pow(10, shift));
+            Operands.require(Double.isFinite(floating), "is no finite number");
+            BigDecimal exact = new BigDecimal(Math.abs(floating));
             int known = (kind == ValueType.FLOAT32 ? REAL_DIGITS : DOUBLE_DIGITS)
                     - exact.setScale(0, RoundingMode.HALF_EVEN).precision();
             return fill(
                     digits(exact.setScale(Math.max(0, Math.min(scale, known)), RoundingMode.HALF_EVEN)),
                     floating.compareTo(0.0) < 0);
         }
-        BigDecimal rounded = Numbers.toDecimal(number).movePointRight(shift).setScale(scale, RoundingMode.HALF_UP);
+        BigDecimal rounded = Numbers.toDecimal(number).setScale(scale, RoundingMode.HALF_UP);
         return fill(digits(rounded.abs()), rounded.signum() < 0);
     }
 
@@ -128,9 +125,9 @@ final class NumberFormat {
                             case "MI" -> isNegative ? "-" : blank;
                             case "SG" -> isNegative ? "-" : "+";
                             case "PL" -> isNegative ? blank : "+";
-case "L" -> " "; // The locale C has a blank for its currency.
-case "TH" -> isNegative || places.contains(".") ? "" : ordinalSuffix(digits, part);
-case "FM", "S", "PR", "V" -> "";
+                            case "L" -> " "; // The locale C has a blank for its currency.
+                            case "TH" -> isNegative || places.contains(".") ? "" : ordinalSuffix(digits, part);
+                            case "FM", "S", "PR" -> "";
                             default -> part.text;
                         });
             } else if (at <= last) {
@@ -147,12 +144,13 @@ case "FM", "S", "PR", "V" -> "";
     }
 
     private static String ordinalSuffix(String digits, Part part) {
- int last = digits.matches(".*1.") ? -1 : "123".indexOf(digits.charAt(digits.length() - 1));
- String suffix = digits.contains("#") ? "" : List.of("TH", "ST", "ND", "RD").get(last + 1);
- return part.text.equals(part.key) ? suffix : suffix.toLowerCase(Locale.ROOT);
-}
+        int last = digits.matches(".*1.") ? -1 : "123".indexOf(digits.charAt(digits.length() - 1));
+        String suffix =
+                digits.contains("#") ? "" : List.of("TH", "ST", "ND", "RD").get(last + 1);
+        return part.text.equals(part.key) ? suffix : suffix.toLowerCase(Locale.ROOT);
+    }
 
-/** Returns the sign right before the digits, or right behind them. */
+    /** Returns the sign right before the digits, or right behind them. */
     private String sign(boolean isNegative, boolean isBehind) {
         return switch (sign) {
             case "" -> isBehind ? "" : isNegative ? "-" : blank;

@@ -14,7 +14,7 @@ final class NumberFunctions {
     static final String NAMES = """
             +, -, *, /, %, ^, &, |, #, <<, >>, mod, div, abs, sign, round, trunc, floor, ceil, ceiling, trim_scale,
             power, pow, sqrt, cbrt, exp, ln, log, log10, pi, degrees, radians, sin, cos, tan, asin, acos, atan, atan2,
-            variance_of, stddev_of""";
+            variance_of, stddev_of, cents of""";
 
     private static final String WHOLES = "WHOLE, WHOLE: WHOLE";
     private static final String FLOATS = "FLOAT, FLOAT: FLOAT";
@@ -95,6 +95,7 @@ final class NumberFunctions {
             case "atan2" -> is.two("float8, " + DOUBLE, StrictMath::atan2);
             case "variance_of", "stddev_of" ->
                 is.many("numeric, numeric, " + NUMERICS, a -> Decimals.spread(a, name.equals("stddev_of")));
+            case "cents of" -> is.one("text: bigint", Money::toCents);
             default -> throw new AssertionError(name);
         }
     }

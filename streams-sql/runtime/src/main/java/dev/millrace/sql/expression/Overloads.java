@@ -31,14 +31,20 @@ final class Overloads {
         this.lowestCost = costLimit;
     }
 
-    static Call call(String name, List<Expression> arguments) {
+    static Expression call(String name, List<Expression> arguments) {
         Overloads overloads = new Overloads(name, arguments, Signature.UNFIT);
         Choice choice = overloads.choose();
         Call converted = choice.signature().call(name, arguments);
-        Call call = new Call(name, converted.arguments(), overloads.typing.apply(converted));
-        // A trial refuses wrong patterns, units and types before any row flows.
-        new Binding(call, choice.signature(), null).bind(choice.body());
-        return call;
+        Call call = new Call(
+                name,
+                converted.arguments(),
+                Collations.inherited(overloads.typing.apply(converted), converted.arguments()));
+        Expression keyed = ComparisonKeys.inPlaceOfValues(call);
+        if (keyed.equals(call)) {
+            // A trial refuses wrong patterns, units and types before any row flows.
+            new Binding(call, choice.signature(), null).bind(choice.body());
+        }
+        return keyed;
     }
 
     /** Takes only an overload with exactly the call's types, so that new overloads don't change a stored call. */

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * <li>{@code WHOLE}, {@code FLOAT}, {@code STAMP}: one signature for each integer, float or timestamp type.
  * <li>{@code T}, {@code T[]}: the common type of the arguments, and its array.
  * <li>{@code any}, {@code map}, {@code row}; {@code scalar} is a type without a {@code ||} of its own.
- * <li>{@code interval}: with or without months. As a result, it has months if an argument has.
+ * <li>{@code interval}: any of the {@linkplain Intervals three types}. As a result, it has months if an argument has.
  * <li>{@code json}: as a result, it is {@code jsonb} if the first argument is, or the function's name says so.
  * </ul>
  */
@@ -134,13 +134,15 @@ record Signature(List<String> parameters, List<String> defaults, boolean repeats
         SqlType common = common(arguments);
         List<Expression> converted = IntStream.range(0, arguments.size())
                 .mapToObj(at -> convert(arguments.get(at), parameter(at), common))
+                // A time moves by the length alone, and the optimizer knows only durations.
+                .map(argument ->
+                        name.matches("[-+]") && !result.equals("interval") ? Intervals.asDuration(argument) : argument)
                 .toList();
-        boolean hasMonths =
-                converted.stream().anyMatch(argument -> argument.type().kind() == ValueType.INTERVAL);
+
         SqlType type = switch (result) {
             case "T", "any" -> common;
             case "T[]" -> Types.arrayOf(common);
-            case "interval" -> SqlType.of(hasMonths ? ValueType.INTERVAL : ValueType.DURATION);
+            case "interval" -> Intervals.resultType(converted);
             case "json", "json[]" ->
                 Types.named(
                         name.startsWith("jsonb") || arguments.get(0).type().equals(SqlType.JSONB)

@@ -82,7 +82,7 @@ final class TextFunctions {
     }
 
     /** Replaces each code point on its own, and drops it for a negative one. */
-    private static String map(String text, IntUnaryOperator mapping) {
+    static String map(String text, IntUnaryOperator mapping) {
         StringBuilder result = new StringBuilder(text.length());
         for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
             int mapped = mapping.applyAsInt(text.codePointAt(at));
@@ -142,7 +142,7 @@ final class TextFunctions {
         return at < 0 ? 0 : text.codePointCount(0, at) + 1;
     }
 
-    private static String trim(String text, String characters, String function) {
+    static String trim(String text, String characters, String function) {
         int start = 0;
         int end = text.length();
         while (!function.equals("rtrim") && start < end && characters.indexOf(text.codePointAt(start)) >= 0) {

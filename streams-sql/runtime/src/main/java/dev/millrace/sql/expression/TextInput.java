@@ -58,7 +58,7 @@ final class TextInput {
     static Object read(String text, SqlType type) throws ValueException {
         String bare = text.trim();
         Object value = switch (type.kind()) {
-            case STRING -> text;
+            case STRING -> type.equals(Money.TYPE) ? Money.of(text) : text;
             case BOOLEAN -> Conversions.toBoolean(bare);
             case INT8, INT16, INT32, INT64 ->
                 Numbers.toInt64(match(WHOLE, bare, "is no whole number").group());

@@ -23,7 +23,8 @@ final class TimeFunctions {
 
     static final String NAMES = """
             +, -, *, /, extract, date_part, date_trunc, date_bin, date, age, isfinite, timezone, to_char, to_date,
-            to_timestamp, make_date, make_time, make_timestamp, make_timestamptz, make_interval, generate_series""";
+            to_timestamp, make_date, make_time, make_timestamp, make_timestamptz, make_interval,
+            generate_series, months of, days of, time of, interval of""";
 
     static final LocalDateTime EPOCH = LocalDate.EPOCH.atStartOfDay();
 
@@ -101,6 +102,16 @@ final class TimeFunctions {
             case "make_interval" ->
                 is.many("int=0, int=0, int=0, int=0, int=0, int=0, float8=0: interval", TimeFunctions::interval)
                         .typed(call -> Types.named("interval"));
+            case "months of" -> is.one("interval: int", Interval::months);
+            case "days of" -> is.one("interval: int", Interval::days);
+            case "time of" -> is.one("interval: interval", Interval::time);
+            case "interval of" ->
+                is.many(
+                        "bigint, bigint, interval: interval",
+                        a -> new Interval(
+                                Math.toIntExact((Long) a.get(0)),
+                                Math.toIntExact((Long) a.get(1)),
+                                ((Interval) a.get(2)).length()));
             default -> throw new AssertionError(name);
         }
     }

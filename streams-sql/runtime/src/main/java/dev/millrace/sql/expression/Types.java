@@ -8,6 +8,7 @@ import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Literal;
+import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ final class Types {
             names(kind).forEach(name -> BY_NAME.put(name, kind));
         }
         BY_NAME.put("interval", ValueType.INTERVAL);
+        BY_NAME.put("money", ValueType.STRING);
     }
 
     private Types() {}
@@ -88,7 +90,11 @@ final class Types {
         if (kind == null) {
             throw unknown(name);
         }
-        return name.equals("jsonb") ? SqlType.JSONB : SqlType.of(kind);
+        return switch (name) {
+            case "jsonb" -> SqlType.JSONB;
+            case "money" -> Money.TYPE;
+            default -> SqlType.of(kind);
+        };
     }
 
     static SqlException unknown(String noun, String name, Set<String> known) {
@@ -111,7 +117,8 @@ final class Types {
             case DECIMAL ->
                 type.precision() == 0 ? "numeric" : "numeric(" + type.precision() + "," + type.scale() + ")";
             default ->
-                names(type.kind()).get(0) + (type.equals(SqlType.of(type.kind())) ? "" : "(" + type.scale() + ")");
+                names(type.kind()).get(0)
+                        + (type.scale() == SqlType.of(type.kind()).scale() ? "" : "(" + type.scale() + ")");
         };
     }
 
@@ -123,8 +130,19 @@ final class Types {
         return type.members().get(at).type();
     }
 
+    /** Returns the type of an array's innermost elements. Any other type is its own element. */
+    static SqlType element(SqlType type) {
+        return type.kind() == ValueType.ARRAY ? element(member(type, 0)) : type;
+    }
+
+    static SqlType withElement(SqlType type, SqlType element) {
+        return type.kind() == ValueType.ARRAY ? arrayOf(withElement(member(type, 0), element)) : element;
+    }
+
     static boolean isUnknown(Expression value) {
-        return value instanceof Literal && value.type().kind() == ValueType.STRING;
+        return value instanceof Literal
+                && value.type().kind() == ValueType.STRING
+                && !value.type().equals(Money.TYPE);
     }
 
     static boolean isWhole(SqlType type) {
@@ -170,12 +188,12 @@ final class Types {
             if (value instanceof Literal literal && isUnknown(literal) && literal.text() != null) {
                 type = wider(
                         type,
-                        type.kind() == ValueType.DURATION
+                        widens(type.kind(), ValueType.INTERVAL)
                                 ? Functions.interval(literal.text()).type()
                                 : unlimited(type));
             }
         }
-        return type;
+        return Collations.inherited(type, values);
     }
 
     /** Returns the type as which a literal is read without rounding. */
@@ -183,7 +201,9 @@ final class Types {
         if (type.kind() == ValueType.ARRAY) {
             return arrayOf(unlimited(member(type, 0)));
         }
-        return type.members().isEmpty() && type.foreign() == null ? SqlType.of(type.kind()) : type;
+        return type.members().isEmpty() && type.foreign() == null
+                ? SqlType.of(type.kind()).collated(type.collation())
+                : type;
     }
 
     private static SqlType wider(SqlType one, SqlType other) {
@@ -195,6 +215,9 @@ final class Types {
                 || one.members().size() != other.members().size()) {
             throw SqlException.ofTypes(
                     "the types " + name(one) + " and " + name(other) + " don't match: cast one of them");
+        }
+        if (kind == ValueType.INTERVAL) {
+            return Intervals.resultType(List.of(new Reference(0, one), new Reference(1, other)));
         }
         SqlType a = widened(one, kind);
         SqlType b = widened(other, kind);

@@ -1,5 +1,6 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
@@ -37,8 +38,8 @@ public final class ValueOrder {
                         .map(ValueOrder::byField)
                         .reduce((unusedOne, unusedOther) -> 0, Comparator::thenComparing);
             case JSON, MAP ->
-                throw new SqlException(
-                        "values of type " + Types.name(type) + " can't be compared: compare their parts");
+                throw new SqlException("values of type " + Types.name(type) + " can't be compared: "
+                        + (type.kind() == ValueType.JSON ? "cast them to jsonb, or " : "") + "compare their parts");
             default -> (a, b) -> ((Comparable<Object>) a).compareTo(b);
         };
     }

@@ -31,7 +31,7 @@ public record Column(String name, SqlType type, @Nullable Mark mark) {
         return new Column(name, type, other);
     }
 
-    /** Returns this column without the names of {@linkplain SqlType#foreign foreign types}, which earlier plans lack. */
+    /** Returns this column without the names of {@linkplain SqlType#foreign foreign types} and collations, which earlier plans lack. */
     public Column plain() {
         return new Column(name, type.plain(), mark);
     }

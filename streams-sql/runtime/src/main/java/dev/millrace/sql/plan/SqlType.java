@@ -12,19 +12,24 @@ import org.jspecify.annotations.Nullable;
  * @param scale the digits after the point of a decimal, or {@link #ANY_SCALE}; for a time, those after the second
  * @param members the fields of a struct, the element of an array, or the key and the value of a map
  * @param foreign for text that stands for a type which SQL lacks here, such as {@code inet}: its name, or {@link #ENUM}; see also
- *     {@link #JSONB}
+ *     {@link #JSONB} and {@link #DAY_TIME}
+ * @param collation of a text, as its source describes it; null if it has none, and sorts by code points
  */
 public record SqlType(
         ValueType kind,
         int precision,
         int scale,
         List<Column> members,
-        @Nullable String foreign) {
+        @Nullable String foreign,
+        @Nullable String collation) {
 
     public static final String ENUM = "enum";
 
     /** It differs from other JSON in one rule: a position takes a single value as an array of one. */
     public static final SqlType JSONB = new SqlType(ValueType.JSON, 0, 0, List.of(), "jsonb");
+
+    /** An interval that a query has computed, and that has no months. Unlike a duration, it may have more than 24 hours beside its days. */
+    public static final SqlType DAY_TIME = new SqlType(ValueType.INTERVAL, 0, 0, List.of(), "day to second");
 
     /** Each decimal has its own scale, as in PostgreSQL's {@code numeric}. */
     public static final int ANY_SCALE = -1;
@@ -33,6 +38,10 @@ public record SqlType(
 
     public SqlType(ValueType kind, int precision, int scale, List<Column> members) {
         this(kind, precision, scale, members, null);
+    }
+
+    public SqlType(ValueType kind, int precision, int scale, List<Column> members, @Nullable String foreign) {
+        this(kind, precision, scale, members, foreign, null);
     }
 
     public static SqlType textOf(String foreign) {
@@ -58,8 +67,23 @@ public record SqlType(
         return members.isEmpty() && scale != ANY_SCALE && kind != ValueType.FLOAT32 && kind != ValueType.FLOAT64;
     }
 
-    /** Returns this type without any {@link #foreign} name. It has the same values. */
-    SqlType plain() {
+    /** Returns text, or an array of it, with another collation. Any other type stays as it is. */
+    public SqlType collated(@Nullable String other) {
+        if (kind == ValueType.ARRAY) {
+            Column element = members.get(0);
+            return new SqlType(
+                    kind,
+                    0,
+                    0,
+                    List.of(new Column(element.name(), element.type().collated(other), element.mark())));
+        }
+        return kind == ValueType.STRING && foreign == null
+                ? new SqlType(kind, precision, scale, members, null, other)
+                : this;
+    }
+
+    /** Returns this type without any {@link #foreign} name or collation. It has the same values. */
+    public SqlType plain() {
         return new SqlType(
                 kind, precision, scale, members.stream().map(Column::plain).toList());
     }

@@ -31,12 +31,20 @@ class FunctionsPageTest {
             "jsonb",
             "single_value",
             "sort_key",
+            "comparison_key",
+            "key_and_value",
+            "value_of_key",
+            "cents of",
+            "interval of",
+            "months of",
+            "days of",
+            "time of",
             "error of",
             "variance_of",
             "stddev_of");
 
     private static final Map<String, String> SPELLINGS = Map.of("similar", "SIMILAR TO", "array", "ARRAY[…]");
-    private static final String KEYWORDS = "and|or|not|in|case|i?like|= any|is .*";
+    private static final String KEYWORDS = "and|or|not|in|case|collate|i?like|= any|is .*";
 
     @Test
     void the_list_of_types_is_up_to_date() throws IOException {

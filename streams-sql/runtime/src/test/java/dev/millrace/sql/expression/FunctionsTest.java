@@ -37,11 +37,13 @@ class FunctionsTest {
     }
 
     @Test
-    void an_interval_is_a_duration_unless_it_may_have_months() {
+    void an_interval_leaves_a_query_as_a_duration_unless_it_may_have_months() {
         Expression elapsed = call("-", column("timestamp"), "2024-01-01");
 
-        assertThat(call("+", elapsed, "1 day").type().kind()).isEqualTo(ValueType.DURATION);
-        assertThat(call("+", elapsed, "1 month").type().kind()).isEqualTo(ValueType.INTERVAL);
+        assertThat(Intervals.asDuration(call("+", elapsed, "1 day")).type().kind())
+                .isEqualTo(ValueType.DURATION);
+        assertThat(Intervals.asDuration(call("+", elapsed, "1 month")).type().kind())
+                .isEqualTo(ValueType.INTERVAL);
     }
 
     @Test
@@ -85,6 +87,14 @@ class FunctionsTest {
                 "item",
                 "single_value",
                 "sort_key",
+                "comparison_key",
+                "key_and_value",
+                "value_of_key",
+                "cents of",
+                "months of",
+                "days of",
+                "time of",
+                "interval of",
                 "error of",
                 "variance_of",
                 "stddev_of",

@@ -8,6 +8,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
@@ -94,8 +95,11 @@ record Domain(Relation values, List<Reference> outer, Variables variables) {
 
     /** Values with the same text give the same answer. */
     private static Expression comparable(Reference variable) {
-        return !Expressions.isKey(variable.type()) && variable.type().members().isEmpty()
-                ? Functions.cast(variable, SqlType.of(ValueType.STRING))
-                : variable;
+        if (!Expressions.isKey(variable.type()) && variable.type().members().isEmpty()) {
+            return Functions.cast(variable, SqlType.of(ValueType.STRING));
+        }
+        return ComparisonKeys.forEquality(variable).equals(variable)
+                ? variable
+                : Functions.cast(variable, variable.type().collated(null));
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.sql.planner.algebra;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.expression.ForeignTypes;
@@ -127,7 +128,8 @@ public final class Expressions {
 
     /** Returns whether a value sorts here as it does in its database. */
     public static boolean isSortable(Expression value) {
-        return isKey(value.type()) && value.type().foreign() == null;
+        SqlType key = ComparisonKeys.forOrder(value).type();
+        return isKey(key) && key.foreign() == null && value.type().kind() != ValueType.JSON;
     }
 
     public static <T extends Expression> T requireKey(T value, String use) {
@@ -135,14 +137,22 @@ public final class Expressions {
             throw new SqlException(use + " can't compare values of type " + ExpressionText.of(value.type())
                     + (value.type().kind() == ValueType.INTERVAL
                             ? ": use extract(epoch FROM ...)"
-                            : ": take a part of the value, or cast it to text"));
+                            : ": take a part of the value, or cast it to "
+                                    + (value.type().equals(SqlType.of(ValueType.JSON)) ? "jsonb" : "text")));
         }
         return value;
     }
 
+    /** Returns a value that has an equality. The engine must get its {@linkplain ComparisonKeys#forEquality key}. */
+    public static Expression requireEquality(Expression value, String use) {
+        requireKey(ComparisonKeys.forEquality(value), use);
+        return value;
+    }
+
+    /** Returns a value that has an order. The engine must get its {@linkplain ComparisonKeys#forOrder key}. */
     public static Expression requireOrder(Expression value, String use) {
         ForeignTypes.requireOrder(value.type(), use);
-        return requireKey(value, use);
+        return requireEquality(value, use);
     }
 
     public static <T> List<T> concat(Collection<? extends T> first, Collection<? extends T> second) {

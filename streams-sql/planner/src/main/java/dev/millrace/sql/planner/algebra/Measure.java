@@ -1,6 +1,6 @@
 package dev.millrace.sql.planner.algebra;
 
-import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
+import static dev.millrace.sql.planner.algebra.Expressions.requireEquality;
 
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Aggregate;
@@ -45,7 +45,8 @@ public record Measure(
         } else if (kind == Aggregate.Kind.STRING_AGG || kind == Aggregate.Kind.DISTINCT_LIST) {
             return argument.type().members().get(0).type();
         } else if (kind != Aggregate.Kind.SUM) {
-            return requireKey(argument, kind.name().toLowerCase(Locale.ROOT)).type();
+            return requireEquality(argument, kind.name().toLowerCase(Locale.ROOT))
+                    .type();
         }
         return switch (argument.type().kind()) {
             case INT8, INT16, INT32 -> Expressions.BIGINT;
@@ -53,7 +54,7 @@ public record Measure(
             case FLOAT32, FLOAT64, DURATION -> argument.type();
             case INTERVAL ->
                 throw new SqlException(
-                        "an interval that may have months has no sum or average: use extract(epoch FROM ...)");
+                        "DISTINCT can't sum intervals that may have months: use extract(epoch FROM ...)");
             default ->
                 throw new SqlException("values of type " + ExpressionText.of(argument.type())
                         + " have no sum or average: cast them to a number");

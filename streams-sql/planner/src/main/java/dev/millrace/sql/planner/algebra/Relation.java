@@ -3,13 +3,17 @@ package dev.millrace.sql.planner.algebra;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
 
+import dev.millrace.sql.expression.ComparisonKeys;
+import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.Rank;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -171,6 +175,23 @@ public sealed interface Relation {
     }
 
     record Grouped(Relation input, List<Reference> groups, Map<Reference, Measure> measures) implements Unary {
+        /** Groups as SQL does. A group whose equal values may differ, as 'a' and 'A' may, shows the least of them by code points. */
+        public static Grouped byEquality(
+                Relation input, List<Reference> columns, Map<Reference, Measure> measures, Variables variables) {
+            List<Reference> groups = new ArrayList<>();
+            Map<Reference, Expression> keys = new LinkedHashMap<>();
+            Map<Reference, Measure> all = new LinkedHashMap<>(measures);
+            for (Reference column : columns) {
+                Expression key = ComparisonKeys.forEquality(column);
+                groups.add(key.equals(column) ? column : variables.like(key));
+                if (!key.equals(column)) {
+                    keys.put(groups.getLast(), key);
+                    all.put(column, new Measure(Aggregate.Kind.MIN, column));
+                }
+            }
+            return new Grouped(input.extend(keys), groups, all);
+        }
+
         @Override
         public Relation on(Relation other, List<Reference> apart) {
             return new Grouped(other, concat(groups, apart), measures);
@@ -187,7 +208,12 @@ public sealed interface Relation {
         }
     }
 
-    record Order(Expression value, boolean descending, boolean nullsFirst) {}
+    record Order(Expression value, boolean descending, boolean nullsFirst) {
+        /** Returns this order as the engine needs it. */
+        public Order byKey() {
+            return new Order(ComparisonKeys.forOrder(value), descending, nullsFirst);
+        }
+    }
 
     /** Numbers all rows. A filter above it may limit the number, which saves much work. */
     record Ranked(Relation input, List<Reference> groups, List<Order> order, Rank.Kind kind, Reference number)

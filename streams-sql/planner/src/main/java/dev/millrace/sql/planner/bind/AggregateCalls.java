@@ -7,8 +7,11 @@ import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.requireOrder;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.expression.Intervals;
+import dev.millrace.sql.expression.Money;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
@@ -81,11 +84,14 @@ record AggregateCalls(
                         Aggregate.Kind.COUNT,
                         argument instanceof Term.Name star && star.parts().equals(List.of("")) && !distinct
                                 ? null
-                                : value(argument));
-            case "sum" -> measure(Aggregate.Kind.SUM, number(name, argument));
+                                : distinct ? block.key(argument, "DISTINCT") : block.value(argument));
+            case "sum" -> sum(number(name, argument));
             case "avg" -> average(number(name, argument));
-            case "max" -> measure(Aggregate.Kind.MAX, requireOrder(value(argument), name));
-            case "min", "any_value" -> measure(Aggregate.Kind.MIN, requireOrder(value(argument), name));
+            case "min", "max" ->
+                ComparisonKeys.picked(
+                        requireOrder(block.value(argument), name),
+                        key -> measure(name.equals("min") ? Aggregate.Kind.MIN : Aggregate.Kind.MAX, key));
+            case "any_value" -> measure(Aggregate.Kind.MIN, block.value(argument));
             case "bool_or" -> measure(Aggregate.Kind.MAX, block.condition(argument));
             default -> measure(Aggregate.Kind.MIN, block.condition(argument));
         };
@@ -96,13 +102,11 @@ record AggregateCalls(
                 items, item -> Rankings.orderOf(item, requireOrder(block.value(Rankings.valueOf(item)), "ORDER BY")));
     }
 
-    private Expression value(Term argument) {
-        return distinct ? block.key(argument, "DISTINCT") : block.value(argument);
-    }
-
     private Expression number(String name, Term argument) {
-        Expression value = value(argument);
-        if (value.type().kind() == ValueType.STRING) {
+        Expression value = block.value(argument);
+        if (value.type().equals(Money.TYPE) && !name.equals("sum")) {
+            throw SqlException.ofTypes(name + "() does not take money: cast it to numeric");
+        } else if (value.type().kind() == ValueType.STRING && !value.type().equals(Money.TYPE)) {
             throw SqlException.ofTypes(name + "() needs numbers, and "
                     + (value instanceof Reference ? block.queries.variables.nameOf(value) : "its argument")
                     + " is text: cast it. For a file, millrace preview names the value that is no number");
@@ -110,13 +114,22 @@ record AggregateCalls(
         return value;
     }
 
+    private Expression sum(Expression value) {
+        if (value.type().equals(Money.TYPE)) {
+            return Money.ofCents(measure(Aggregate.Kind.SUM, Money.cents(value)));
+        } else if (Intervals.hasParts(value.type()) && !distinct) {
+            return Intervals.sum(value, part -> measure(Aggregate.Kind.SUM, part));
+        }
+        return measure(Aggregate.Kind.SUM, Intervals.asDuration(value));
+    }
+
     private Expression average(Expression value) {
         Expression wide = value.type().kind() == ValueType.FLOAT32 ? Casts.of(value, "float8") : value;
-        Expression sum = measure(Aggregate.Kind.SUM, wide);
+        Expression sum = sum(wide);
         return call(
                 "/",
                 sum.type().equals(Expressions.BIGINT) ? Casts.of(sum, "numeric") : sum,
-                measure(Aggregate.Kind.COUNT, wide));
+                measure(Aggregate.Kind.COUNT, distinct ? Intervals.asDuration(wide) : wide));
     }
 
     private Expression ofOrderedSet(String name, List<Term> arguments, List<Order> order) {
@@ -126,17 +139,19 @@ record AggregateCalls(
         }
         var kind = Aggregate.Kind.valueOf(name.toUpperCase(Locale.ROOT));
         Order by = order.get(0);
+        Expression sorted = kind == Aggregate.Kind.PERCENTILE_CONT ? Intervals.asDuration(by.value()) : by.value();
         boolean isFloat =
-                kind == Aggregate.Kind.PERCENTILE_CONT && by.value().type().kind() != ValueType.DURATION;
+                kind == Aggregate.Kind.PERCENTILE_CONT && sorted.type().kind() != ValueType.DURATION;
         if (isFloat && !by.value().type().kind().isNumber()) {
             throw SqlException.ofTypes("percentile_cont() needs numbers or intervals: use percentile_disc()");
         }
-        Expression value = isFloat ? Casts.of(by.value(), "float8") : by.value();
+        Expression value = isFloat ? Casts.of(sorted, "float8") : sorted;
         Function<@Nullable Object, Expression> at = fraction -> {
             if (!(fraction instanceof Double share && share >= 0 && share <= 1)) {
                 throw new SqlException(name + "() needs a constant fraction from 0 to 1: write 0.5 for the median");
             }
-            return measure(kind, value, new Aggregate.OrderedSet(share, by.descending()));
+            var set = new Aggregate.OrderedSet(share, by.descending());
+            return ComparisonKeys.picked(value, key -> measure(kind, key, set));
         };
         Expression fractions = arguments.isEmpty() ? bigint(0) : block.value(arguments.get(0));
         Object constant = Expressions.valueOf(

@@ -7,6 +7,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
@@ -106,12 +107,15 @@ final class Aggregates {
         List<Expression> keys = new ArrayList<>();
         Map<Reference, Expression> restored = new LinkedHashMap<>();
         for (Expression value : map(determined, Field::value)) {
-            if (Expressions.isKey(value.type())) {
-                keys.add(value);
-            } else if (value instanceof Reference column
-                    && column.type().members().isEmpty()) {
+            boolean isKey = Expressions.isKey(value.type());
+            if (value instanceof Reference column
+                    && column.type().members().isEmpty()
+                    && !values.contains(column)
+                    && !(isKey && ComparisonKeys.forEquality(column).equals(column))) {
                 Reference text = measure(new Measure(Aggregate.Kind.MIN, Casts.of(column, "text")));
                 restored.put(column, Functions.cast(text, column.type()));
+            } else if (isKey) {
+                keys.add(value);
             }
         }
         sets.group(keys, measures());

@@ -6,12 +6,14 @@ import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
 import static dev.millrace.sql.planner.algebra.Expressions.replace;
-import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
+import static dev.millrace.sql.planner.algebra.Expressions.requireEquality;
 import static dev.millrace.sql.planner.algebra.Expressions.without;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.Collations;
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.expression.Functions;
@@ -85,8 +87,13 @@ final class Block {
         return value;
     }
 
+    /** Returns the key by which the engine tells the values of a term apart. */
     Expression key(Term term, String use) {
-        return at(term.line(), () -> requireKey(value(term), use));
+        return ComparisonKeys.forEquality(comparable(term, use));
+    }
+
+    Expression comparable(Term term, String use) {
+        return at(term.line(), () -> requireEquality(value(term), use));
     }
 
     Expression condition(Term term) {
@@ -116,7 +123,9 @@ final class Block {
     /** Aggregates the relation. Later terms can use only these values and the measures. */
     List<Reference> group(List<Expression> values, Map<Reference, Measure> measures) {
         List<Reference> columns = columns(values);
-        replaceByGroups(new Grouped(relation, columns.stream().distinct().toList(), measures), zip(values, columns));
+        replaceByGroups(
+                Grouped.byEquality(relation, columns.stream().distinct().toList(), measures, queries.variables),
+                zip(values, columns));
         return columns;
     }
 
@@ -213,9 +222,18 @@ final class Block {
         Expression known = bound.get(term);
         Expression value = known != null
                 ? known
-                : at(term.line(), () -> term instanceof Term.Name name ? column(name) : compute(term));
+                : at(
+                        term.line(),
+                        () -> term instanceof Term.Name name ? column(name) : withCollation(term, compute(term)));
         depth--;
         return value;
+    }
+
+    /** A column that a star stands for has its collation already. */
+    private Expression withCollation(Term term, Expression value) {
+        return term instanceof Term.Value
+                ? value
+                : Collations.withDefault(value, () -> map(scope.fields(), Field::value));
     }
 
     private Expression column(Term.Name name) {
@@ -245,6 +263,8 @@ final class Block {
             boolean isEmptyArray = term.operand(0).is("ARRAY") && type.endsWith("[]");
             return Casts.of(
                     isEmptyArray ? new Literal("{}", SqlType.of(ValueType.STRING)) : bind(term.operand(0)), type);
+        } else if (term.is("COLLATE")) {
+            return Collations.collate(bind(term.operand(0)), term.operand(1).text(), map(scope.fields(), Field::value));
         } else if (term.is("field") && term.operands().size() == 2) {
             return Scope.member(bind(term.operand(0)), term.operand(1).text()).value();
         }

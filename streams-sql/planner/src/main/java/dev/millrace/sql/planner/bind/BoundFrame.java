@@ -7,6 +7,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.only;
 
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.expression.Intervals;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Frame;
@@ -63,14 +64,16 @@ record BoundFrame(List<Order> order, FramedCall rows) {
     }
 
     private static BoundFrame ofRange(Block block, Order by, Frame frame, List<Term> ranged, Term written) {
-        Expression value = withRoom(by.value());
+        Expression value = withRoom(Intervals.asDuration(by.value()));
         Map<Term, Expression> edges = new LinkedHashMap<>();
         boolean isUneven = false;
         for (Term bound : ranged) {
             Expression distance =
                     distance(block.value(bound.operand(0)), value.type().kind().isNumber());
             isUneven |= distance.type().kind() == ValueType.INTERVAL && Expressions.isTimestamp(value);
-            edges.put(bound, call((sign(bound) < 0) == by.descending() ? "+" : "-", value, distance));
+            edges.put(
+                    bound,
+                    Intervals.asDuration(call((sign(bound) < 0) == by.descending() ? "+" : "-", value, distance)));
         }
         SqlType type = Functions.commonType(concat(List.of(value), edges.values()));
         edges.replaceAll((bound, edge) -> Expressions.requireKey(Functions.cast(edge, type), "RANGE"));
@@ -102,7 +105,7 @@ record BoundFrame(List<Order> order, FramedCall rows) {
         if (!isNumber && written.type().kind().isNumber()) {
             throw SqlException.ofTypes("a RANGE of times needs an interval: write interval '1 day'");
         }
-        Expression distance = Casts.of(written, isNumber ? "numeric" : "interval");
+        Expression distance = Intervals.asDuration(Casts.of(written, isNumber ? "numeric" : "interval"));
         Expression zero = isNumber ? bigint(0) : Functions.interval("0 seconds");
         if (!Objects.equals(Expressions.valueOf(call(">=", distance, zero)), true)) {
             throw badOffset();

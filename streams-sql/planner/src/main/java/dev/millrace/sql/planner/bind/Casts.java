@@ -3,6 +3,7 @@ package dev.millrace.sql.planner.bind;
 import static dev.millrace.sql.planner.algebra.Expressions.call;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.Collations;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
@@ -38,7 +39,8 @@ final class Casts {
             return value;
         } else if (type.equals("jsonb")) {
             return call("jsonb", value);
-        } else if (type.equals("interval") && value.type().kind() == ValueType.DURATION) {
+        } else if (type.equals("interval")
+                && (value.type().kind() == ValueType.DURATION || value.type().equals(SqlType.DAY_TIME))) {
             return value;
         } else if (type.equals("interval")
                 && value instanceof Literal literal
@@ -46,7 +48,7 @@ final class Casts {
                 && value.type().kind() == ValueType.STRING) {
             return Functions.interval(literal.text());
         }
-        return Functions.cast(value, typeOf(type));
+        return Functions.cast(value, Collations.inherited(typeOf(type), List.of(value)));
     }
 
     private static SqlType typeOf(String written) {

@@ -56,7 +56,7 @@ final class GroupingSets {
         this.terms = written.size() == 1
                 ? written.get(0)
                 : written.stream().flatMap(List::stream).filter(seen::add).toList();
-        this.values = map(terms, term -> block.key(term, "GROUP BY"));
+        this.values = map(terms, term -> block.comparable(term, "GROUP BY"));
         this.sets = map(written, set -> Set.copyOf(map(set, term -> values.get(terms.indexOf(term)))));
         this.number = sets.size() == 1 ? null : block.queries.variables.create("grouping set", Expressions.BIGINT);
     }
@@ -166,7 +166,7 @@ final class GroupingSets {
         var input =
                 new Relation.United(map(parts, Rows::relation), map(parts, Rows::columns), concat(groups, measured));
         Map<Expression, Reference> columns = zip(distinct, groups);
-        block.replaceByGroups(new Relation.Grouped(input, groups, united), columns);
+        block.replaceByGroups(Relation.Grouped.byEquality(input, groups, united, variables), columns);
         return map(keys, key -> requireNonNull(columns.get(key)));
     }
 

@@ -7,6 +7,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.expression.Functions;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
@@ -41,10 +42,13 @@ record ListAggregates(AggregateCalls calls, List<Order> order, Aggregate.Kind ki
                 block.order,
                 map(
                         references(map(names, block::value)),
-                        column -> new Order(
-                                Expressions.isSortable(column) ? column : Casts.of(call("to_jsonb", column), "text"),
-                                false,
-                                false)));
+                        column -> anyOrder(
+                                Expressions.isSortable(column) ? column : Casts.of(call("to_jsonb", column), "text"))));
+    }
+
+    /** The query leaves this order open, so it needs no collation. */
+    private static Order anyOrder(Expression value) {
+        return new Order(Functions.cast(value, value.type().collated(null)), false, false);
     }
 
     Expression bind(String name, List<Expression> values) {
@@ -54,10 +58,12 @@ record ListAggregates(AggregateCalls calls, List<Order> order, Aggregate.Kind ki
         }
         Expression value = values.get(0);
         if (name.equals("string_agg")) {
-            if (!values.stream().map(Expression::type).allMatch(TEXT::equals)) {
+            if (!values.stream().allMatch(text -> text.type().collated(null).equals(TEXT))) {
                 throw SqlException.ofTypes("string_agg() needs a text and a delimiter: cast them with ::text");
             }
-            return joined(value, values.get(1), "");
+            boolean isCollated =
+                    calls.distinct() && !ComparisonKeys.forOrder(value).equals(value);
+            return (isCollated ? comparing(values) : this).joined(value, values.get(1), "");
         }
         ListAggregates sorted = comparing(values);
         return name.equals("array_agg")
@@ -75,7 +81,7 @@ record ListAggregates(AggregateCalls calls, List<Order> order, Aggregate.Kind ki
             return new ListAggregates(calls, concat(order, ascending), Aggregate.Kind.DISTINCT_LIST);
         }
         return order.isEmpty() && Expressions.isSortable(values.get(0))
-                ? new ListAggregates(calls, ascending.subList(0, 1))
+                ? new ListAggregates(calls, List.of(anyOrder(values.get(0))))
                 : this;
     }
 
@@ -112,11 +118,12 @@ record ListAggregates(AggregateCalls calls, List<Order> order, Aggregate.Kind ki
 
     private Expression joined(Expression value, Expression delimiter, String end) {
         List<Expression> keys =
-                map(order, by -> call("sort_key", by.value(), flag(by.descending()), flag(by.nullsFirst())));
+                map(order, by -> call("sort_key", by.byKey().value(), flag(by.descending()), flag(by.nullsFirst())));
         Expression item = call(
                 "case", call("is not null", value), Functions.call("array", concat(keys, List.of(value, delimiter))));
         // The operator fails for a text that the engine has cut.
-        return call("||", calls.measure(kind, item), text(end));
+        Expression text = call("||", calls.measure(kind, item), text(end));
+        return Functions.cast(text, value.type());
     }
 
     static Expression text(String text) {

@@ -2,9 +2,11 @@ package dev.millrace.sql.planner.bind;
 
 import static dev.millrace.sql.planner.algebra.Expressions.bigint;
 import static dev.millrace.sql.planner.algebra.Expressions.call;
+import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.requireOrder;
 
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.Rank;
@@ -79,9 +81,9 @@ final class Rankings {
                 block.columns(ranking.groups.stream().distinct().toList());
         Reference number =
                 block.queries.variables.create(ranking.kind.name().toLowerCase(Locale.ROOT), Expressions.BIGINT);
-        List<Order> order = only(ranking.order, by -> !ranking.groups.contains(by.value()));
+        List<Order> order = only(ranking.order, by -> !ranking.groups.contains(ComparisonKeys.forEquality(by.value())));
         order.forEach(by -> Block.at(line, () -> requireOrder(by.value(), "ORDER BY")));
-        block.relation = new Ranked(block.relation, groups, order, ranking.kind, number);
+        block.relation = new Ranked(block.relation, groups, map(order, Order::byKey), ranking.kind, number);
         return number;
     }
 }

@@ -11,6 +11,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.expression.Intervals;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
@@ -87,15 +88,19 @@ final class RecursiveQuery {
         }
         boolean distinct = !((SqlSetOperator) union.getOperator()).isAll();
         Rows first = bindPlain(union.operand(0));
-        List<Expression> values = map(
-                first.values(),
-                value -> Functions.cast(
-                        distinct ? requireKey(value, "UNION") : value, Functions.unlimited(value.type())));
+        List<Expression> values = map(first.values(), value -> widened(value, distinct));
         Node input =
                 plan(first.relation(), concat(values, List.of(bigint(0))), concat(first.names(), List.of("level")));
         Rows levels = read(new Recursion.Levels(input, name, queries.newRecursionId(), distinct));
         self = (Source) levels.relation();
         return levels;
+    }
+
+    /** Gives a value of the first part a type that holds those of later levels. */
+    private static Expression widened(Expression value, boolean distinct) {
+        Expression first = distinct ? requireKey(Intervals.asDuration(value), "UNION") : value;
+        boolean isSummed = !distinct && first.type().kind() == ValueType.DURATION;
+        return Functions.cast(first, isSummed ? SqlType.DAY_TIME : Functions.unlimited(first.type()));
     }
 
     private Rows close(Source source, Rows next) {
@@ -115,7 +120,10 @@ final class RecursiveQuery {
     /** The first part decides the types. A bigint may fill a column of integers, since the whole numbers of most files are bigints. */
     private Expression fit(Expression value, Reference column) {
         SqlType common = Functions.unlimited(Functions.commonType(List.of(column, value)));
-        if (!common.equals(column.type()) && common.kind() != ValueType.INT64) {
+        boolean isLength = common.equals(SqlType.DAY_TIME) && column.type().kind() == ValueType.DURATION;
+        if (!common.collated(null).equals(column.type().collated(null))
+                && !isLength
+                && common.kind() != ValueType.INT64) {
             throw refusal("has the column '" + queries.variables.nameOf(column) + "' in two types: cast it to "
                     + ExpressionText.of(common) + " in the first part");
         }

@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner.bind;
 
+import dev.millrace.sql.expression.Intervals;
 import dev.millrace.sql.expression.Now;
 import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Expression;
@@ -67,7 +68,7 @@ public record RowTerm(Term term) implements RowExpression {
         var queries = new Queries(NO_TABLES);
         Rows none = queries.read(new Node.Values(List.of(), List.of()));
         var block = new Block(queries, none.relation(), Scope.EMPTY.inner(fields));
-        Expression value = isCondition ? block.condition(term) : block.value(term);
+        Expression value = isCondition ? block.condition(term) : Intervals.asDuration(block.value(term));
         if (Now.isReadBy(value)) {
             throw new SqlException("now() changes while the row stays the same: write a date, or a job with sql");
         }

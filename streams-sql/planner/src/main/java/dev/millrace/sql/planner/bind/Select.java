@@ -3,11 +3,12 @@ package dev.millrace.sql.planner.bind;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.replace;
-import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
+import static dev.millrace.sql.planner.algebra.Expressions.requireEquality;
 import static dev.millrace.sql.planner.algebra.Expressions.requireOrder;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.expression.ComparisonKeys;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.SqlException;
@@ -96,7 +97,10 @@ final class Select {
         order = order.isEmpty() && !distinct ? block.order : order;
         if (!distinctOn.isEmpty()) {
             rankings.keep(
-                    map(distinctOn, term -> requireKey(sortValue(term, fields), "DISTINCT ON")),
+                    map(
+                            distinctOn,
+                            term -> ComparisonKeys.forEquality(
+                                    requireEquality(sortValue(term, fields), "DISTINCT ON"))),
                     order,
                     0,
                     1,
@@ -110,7 +114,7 @@ final class Select {
                 throw orderBy.get(0).refusal("ORDER BY uses a value that SELECT DISTINCT lacks: select it too");
             }
             Map<Expression, Reference> columns =
-                    zip(values, block.group(map(values, value -> requireKey(value, "DISTINCT")), Map.of()));
+                    zip(values, block.group(map(values, value -> requireEquality(value, "DISTINCT")), Map.of()));
             order = map(order, by -> new Order(replace(by.value(), columns), by.descending(), by.nullsFirst()));
             values = map(values, value -> replace(value, columns));
         }
@@ -120,7 +124,7 @@ final class Select {
         if (isShown) {
             order.forEach(by -> Block.at(
                     orderBy.isEmpty() ? 0 : orderBy.get(0).line(), () -> requireOrder(by.value(), "ORDER BY")));
-            block.queries.shownOrder = order;
+            block.queries.shownOrder = map(order, Order::byKey);
         }
         boolean keepsOrder = order.stream()
                 .allMatch(by ->

@@ -5,7 +5,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.call;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.references;
-import static dev.millrace.sql.planner.algebra.Expressions.requireKey;
+import static dev.millrace.sql.planner.algebra.Expressions.requireEquality;
 import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.sql.expression.Functions;
@@ -42,10 +42,11 @@ record SetOperations(Queries queries, Scope scope) {
         if (call.getKind() == SqlKind.UNION && operator.isAll()) {
             return union(sides);
         }
-        sides.get(0).values().forEach(value -> requireKey(value, operator.getName()));
+        sides.get(0).values().forEach(value -> requireEquality(value, operator.getName()));
         if (call.getKind() == SqlKind.UNION) {
             Rows all = union(sides);
-            return new Rows(new Grouped(all.relation(), all.columns(), Map.of()), all.fields());
+            return new Rows(
+                    Grouped.byEquality(all.relation(), all.columns(), Map.of(), queries.variables), all.fields());
         }
         Rows all = union(List.of(tagged(sides.get(0), Expressions.TRUE), tagged(sides.get(1), Expressions.FALSE)));
         int width = all.fields().size() - 1;
@@ -57,7 +58,11 @@ record SetOperations(Queries queries, Scope scope) {
                 side -> new Measure(Aggregate.Kind.COUNT, null, false, side, null));
         Block block = new Block(
                 queries,
-                new Grouped(all.relation(), all.columns().subList(0, width), zip(List.of(left, right), counts)),
+                Grouped.byEquality(
+                        all.relation(),
+                        all.columns().subList(0, width),
+                        zip(List.of(left, right), counts),
+                        queries.variables),
                 scope);
         boolean except = call.getKind() == SqlKind.EXCEPT;
         if (operator.isAll()) {

@@ -7,6 +7,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.only;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.expression.Intervals;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Literal;
 import dev.millrace.sql.plan.Expression.Reference;
@@ -139,7 +140,8 @@ record TableFunctions(From from) {
     private static long millisOf(Term term, Block block) {
         Expression size = block.value(term);
         boolean isText = size instanceof Literal && size.type().kind() == ValueType.STRING;
-        if (Expressions.valueOf(isText ? Casts.of(size, "interval") : size) instanceof Duration duration
+        if (Expressions.valueOf(Intervals.asDuration(isText ? Casts.of(size, "interval") : size))
+                        instanceof Duration duration
                 && duration.equals(Duration.ofMillis(duration.toMillis()))) {
             return duration.toMillis();
         }

@@ -75,7 +75,10 @@ final class WindowFunctions {
             List<Reference> groups =
                     block.columns(sorting.groups.stream().distinct().toList());
             block.relation = new Relation.Framed(
-                    block.relation, groups, sorting.order, zip(List.copyOf(own.values()), List.copyOf(own.keySet())));
+                    block.relation,
+                    groups,
+                    map(sorting.order, Order::byKey),
+                    zip(List.copyOf(own.values()), List.copyOf(own.keySet())));
         });
     }
 

@@ -20,7 +20,6 @@ final class MissingSyntax {
             with ties; ; filter by rank() OVER (ORDER BY ...)
             for (update|share|no key update|key share); ; remove it, since a job locks no rows
             tablesample; ; filter by a key, as with id % 10 = 0
-            collate; ; remove it, since text is sorted by code points
             (insert into|delete from|merge into|update(?= \\S+ set)); ; write the result with a sink
             into; SELECT INTO; write CREATE VIEW name AS SELECT
             \\[ ([^\\]]* )?:; a slice of an array; use unnest WITH ORDINALITY

@@ -198,7 +198,9 @@ public final class Terms {
             case "ITEM" ->
                 last.is("CAST") && last.operands().size() == 1
                         ? PrintedTerms.cast(first, last.operand(0))
-                        : last.is("GROUP") ? first : call("item", first, last);
+                        : last.is("COLLATE") && last.operands().size() == 1
+                                ? call("COLLATE", first, last.operand(0))
+                                : last.is("GROUP") ? first : call("item", first, last);
             case "DOT" ->
                 last instanceof Term.Name field ? call("field", first, text(field.last(), term.line())) : term;
             case "BTRIM", "LTRIM", "RTRIM" -> term.operands().size() == 2 ? call(lowerCase, last, first) : term;

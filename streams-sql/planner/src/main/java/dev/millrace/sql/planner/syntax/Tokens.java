@@ -21,6 +21,7 @@ import org.apache.calcite.sql.parser.impl.Token;
  *
  * <pre>
  * x::t                 x[CAST('t')]
+ * x COLLATE c          x[COLLATE('c')]
  * CAST(x AS t), t 'x'  CAST(x, 't')
  * a || b               a + OPERATOR('||') + b    Terms applies PostgreSQL's precedence
  * (a) + b              (a)[GROUP()] + b          Calcite's tree has no parentheses
@@ -102,7 +103,6 @@ final class Tokens {
             return words.skip("with", "data") || words.skip("with", "no", "data");
         }
         return (words.peek(3).equals("(") && words.skip("pg_catalog", "."))
-                || words.skip("collate", "\"C\"")
                 || (words.peek(2).equals(")") && words.skip("returning", "text"));
     }
 
@@ -115,6 +115,10 @@ final class Tokens {
         } else if (words.skip("::")) {
             signs("[");
             marker("CAST", type(words.takeLastName()));
+            signs("]");
+        } else if (afterOperand && words.skip("collate")) {
+            signs("[");
+            marker("COLLATE", words.takeLastName());
             signs("]");
         } else if (words.skip("at", "time", "zone")) {
             operator("timezone");

@@ -1,0 +1,97 @@
+package dev.millrace.sql.expression;
+
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Expression.Call;
+import dev.millrace.sql.plan.SqlException;
+import dev.millrace.sql.plan.SqlType;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the collations of expressions. As in PostgreSQL, COLLATE goes before a column's own, and that before the database's default. */
+public final class Collations {
+
+    /** The call that returns its argument with the collation of its type. */
+    public static final String COLLATE = "collate";
+
+    private static final String DEFAULT = "default: ";
+
+    /** PostgreSQL refuses two collations of one rank, but a query may join two databases. The stricter one finds no false matches. */
+    private static final Comparator<String> PRECEDENCE = Comparator.comparing((String each) -> each.startsWith(DEFAULT))
+            .thenComparing(each -> !Collation.of(each).isDeterministic())
+            .thenComparing(each -> !each.endsWith("_bin"))
+            .thenComparing(Comparator.naturalOrder());
+
+    private Collations() {}
+
+    /** @param columns those in scope, which may have a collation that their database defines */
+    public static Expression collate(Expression value, String name, List<Expression> columns) {
+        if (value.type().collated(name).equals(value.type().collated(null))) {
+            throw SqlException.ofTypes(
+                    "values of type " + Types.name(value.type()) + " have no collation: cast them to text");
+        }
+        String collation = named(name + ": ", columns).orElse(name.equals("default") ? DEFAULT + "C" : name);
+        if (collation.equals(name) && !Collation.isKnown(name)) {
+            throw new SqlException("the collation " + Printable.line(name)
+                    + " is unknown: use that of a column, \"C\", or one of ICU such as \"en-US-x-icu\"");
+        }
+        return new Call(COLLATE, List.of(value), value.type().collated(collation));
+    }
+
+    /** Gives text that a call makes of other types, as {@code ->>} does, the default of the database that the columns are from. */
+    public static Expression withDefault(Expression value, Supplier<List<Expression>> columns) {
+        return value instanceof Call call && Types.element(call.type()).equals(Types.TEXT) && !readsText(call)
+                ? new Call(
+                        call.function(),
+                        call.arguments(),
+                        call.type().collated(named(DEFAULT, columns.get()).orElse(null)))
+                : value;
+    }
+
+    private static boolean readsText(Expression value) {
+        return value instanceof Call call
+                ? call.arguments().stream().anyMatch(Collations::readsText)
+                : value instanceof Expression.Reference
+                        && Types.element(value.type()).equals(Types.TEXT);
+    }
+
+    private static Optional<String> named(String prefix, List<Expression> columns) {
+        return of(columns.stream()).filter(each -> each.startsWith(prefix)).findFirst();
+    }
+
+    /** Returns a type of text with the collation of the values that it is made of. */
+    public static SqlType inherited(SqlType type, List<Expression> values) {
+        String common = Types.element(type).kind() == ValueType.STRING ? common(values) : null;
+        return common == null ? type : type.collated(common);
+    }
+
+    /** Gives texts their common collation. */
+    static List<Expression> alike(List<Expression> values) {
+        return values.stream()
+                .map(value -> Functions.cast(value, inherited(value.type(), values)))
+                .toList();
+    }
+
+    private static @Nullable String common(List<Expression> values) {
+        return of(values.stream().filter(Collations::isExplicit))
+                .findFirst()
+                .or(() -> of(values.stream()).distinct().min(PRECEDENCE))
+                .orElse(null);
+    }
+
+    private static boolean isExplicit(Expression value) {
+        return value instanceof Call call
+                && Types.element(call.type()).collation() != null
+                && (call.function().equals(COLLATE) || call.arguments().stream().anyMatch(Collations::isExplicit));
+    }
+
+    private static Stream<String> of(Stream<Expression> values) {
+        return values.map(value -> Types.element(value.type()).collation()).filter(Objects::nonNull);
+    }
+}
