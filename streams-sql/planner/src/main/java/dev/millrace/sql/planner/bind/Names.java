@@ -95,7 +95,7 @@ final class Names {
     private static @Nullable String ownName(Term term, Function<Term, String> nameOfColumn) {
         return switch (term.function()) {
             case "" -> term instanceof Term.Value ? null : nameOfColumn.apply(term);
-            case "CAST", "item", "FILTER", "OVER" -> ownName(term.operand(0), nameOfColumn);
+            case "CAST", "COLLATE", "item", "FILTER", "OVER" -> ownName(term.operand(0), nameOfColumn);
             case "case" -> ownName(term.operand(term.operands().size() - 1), nameOfColumn);
             case "field" -> term.operand(1).text();
             case "and", "or", "not", "in", "like", "ilike", "similar", "ANY" -> null;

@@ -3,6 +3,7 @@ package dev.millrace.sql.planner.bind;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
 import static dev.millrace.sql.planner.algebra.Expressions.map;
 
+import dev.millrace.sql.expression.Intervals;
 import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Expression.Reference;
 import dev.millrace.sql.plan.Node;
@@ -83,7 +84,7 @@ public final class Queries {
         views.put(name, root);
         takenInLowerCase.add(name.toLowerCase(Locale.ROOT));
         names.addView(name);
-        return new Query(name, statement.line(), root);
+        return new Query(name, statement.line(), Intervals.asDurations(root));
     }
 
     /** Does the same, and keeps the order of a query that is no view. */
@@ -100,7 +101,7 @@ public final class Queries {
         List<String> columns = Names.distinct(concat(rows.names(), map(order, by -> "order")));
         Node root =
                 new Nodes(variables).of(rows.relation(), concat(rows.values(), map(shownOrder, Order::value)), columns);
-        return new OrderedQuery(new Query("query", statement.line(), root), width, order);
+        return new OrderedQuery(new Query("query", statement.line(), Intervals.asDurations(root)), width, order);
     }
 
     /** Passes each view to its planning, so that it can read all others. */
