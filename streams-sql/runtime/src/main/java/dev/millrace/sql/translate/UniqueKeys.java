@@ -63,7 +63,7 @@ final class UniqueKeys {
         } else if (node instanceof Aggregate aggregate) {
             return Stream.of(IntStream.range(0, aggregate.groups().size())
                     .filter(at -> !shortensGroups || !isDetermined(aggregate, at))
-                    .boxed()
+                    .mapToObj(at -> CollatedColumns.shownOf(aggregate, at))
                     .toList());
         } else if (node instanceof Join join) {
             return ofJoin(join);
@@ -109,19 +109,26 @@ final class UniqueKeys {
     private static Stream<List<Integer>> ofUnary(Node.Unary node, Stream<List<Integer>> keys) {
         int added = node.input().columns().size();
         if (node instanceof Node.Project project) {
-            return keys.map(key -> key.stream()
-                            .map(column -> positionIn(project, column))
-                            .toList())
+            return keys.flatMap(key -> Stream.of(
+                            key.stream()
+                                    .map(column -> positionIn(project, column))
+                                    .toList(),
+                            key.stream()
+                                    .map(column -> CollatedColumns.keyIn(project, column, positionIn(project, column)))
+                                    .toList()))
                     .filter(key -> !key.contains(-1));
         } else if (node instanceof Node.Unnest) {
             return keys.map(key -> both(key, List.of(added + 1)));
         } else if (node instanceof Window window && window.slideMs() < window.sizeMs()) {
             return keys.map(key -> both(key, List.of(added)));
         } else if (node instanceof Rank rank && rank.kind() == Rank.Kind.ROW_NUMBER) {
+            List<Integer> groups = rank.groups().stream()
+                    .map(group -> CollatedColumns.textOf(rank.input(), group))
+                    .toList();
             if (rank.first() == rank.last() && !rank.groups().isEmpty()) {
-                return Stream.concat(Stream.of(rank.groups()), keys);
+                return Stream.concat(Stream.of(groups), keys);
             } else if (rank.column() != null) {
-                return Stream.concat(keys, Stream.of(both(rank.groups(), List.of(added))));
+                return Stream.concat(keys, Stream.of(both(groups, List.of(added))));
             }
         }
         return keys;
