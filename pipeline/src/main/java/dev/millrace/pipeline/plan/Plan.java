@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ClaimRules;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.pipeline.declaration.Declaration;
@@ -14,6 +15,7 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.sql.expression.InexactCollations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,6 +61,18 @@ public record Plan(
                         jobs.values().stream().map(job -> job.connector(pipeline)))
                 .map(connector -> connector.withDefaults(order.getOrDefault(connector.name(), Map.of())))
                 .toList();
+    }
+
+    /** Returns the warnings about the file and its queries. */
+    public List<Diagnostic> warnings() {
+        List<Diagnostic> all = new ArrayList<>(declaration.warnings());
+        for (PlannedJob job : jobs.values()) {
+            job.query()
+                    .map(InexactCollations::warnings)
+                    .orElse(List.of())
+                    .forEach(warning -> all.add(Diagnostic.warning(job.config().connector(), warning)));
+        }
+        return all;
     }
 
     /** Returns the configs by name. */

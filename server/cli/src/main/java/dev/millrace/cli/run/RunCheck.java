@@ -45,7 +45,7 @@ final class RunCheck {
                             worker, plugins, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf)
                     .beforeRun(configs);
             report(problems.stream().filter(isDeferred.negate()).toList(), part.connectors(), console);
-            report(part.whole().warnings(), part.plan().connectors(), console);
+            report(part.plan().warnings(), part.plan().connectors(), console);
             return problems.stream().filter(isDeferred).toList();
         }
     }

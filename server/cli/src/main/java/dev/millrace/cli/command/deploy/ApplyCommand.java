@@ -73,8 +73,7 @@ public final class ApplyCommand extends RestCommand {
         boolean dryRun = invocation.has("dry-run");
         StatusWatch watch = WaitOptions.watch(invocation, client);
         Plan plan = plan(invocation, client);
-        plan.declaration()
-                .warnings()
+        plan.warnings()
                 .forEach(warning -> invocation.progress(
                         Finding.of(warning, plan.connectors()).text()));
         if (invocation.has("recompute") || changesOnlyPrivateResults(invocation, client, plan)) {

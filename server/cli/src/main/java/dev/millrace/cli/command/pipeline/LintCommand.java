@@ -81,7 +81,7 @@ public final class LintCommand extends ResultCommand {
                 new FoundTables(plan.ends())::clashes,
                 RunDescriptions.offsetsOfRuns(declaration, invocation.workingFolder()));
         List<Diagnostic> problems = check.lint(configs, deep::contains);
-        Stream<Finding> settings = Stream.concat(problems.stream(), declaration.warnings().stream())
+        Stream<Finding> settings = Stream.concat(problems.stream(), plan.warnings().stream())
                 .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(
                 configs.size(),
