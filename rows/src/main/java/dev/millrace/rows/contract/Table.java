@@ -27,8 +27,13 @@ public record Table(
         Set<String> untyped,
         Map<String, String> collations) {
 
+    public Table(
+            @Nullable String name, SinkRecord record, boolean mayBeEmpty, boolean isMirrored, Set<String> untyped) {
+        this(name, record, mayBeEmpty, isMirrored, untyped, Map.of());
+    }
+
     public Table(SinkRecord record) {
-        this(null, record, false, false, Set.of(), Map.of());
+        this(null, record, false, false, Set.of());
     }
 
     public Table(String topic, @Nullable Schema keySchema, @Nullable Schema valueSchema) {
