@@ -32,7 +32,7 @@ final class Casting {
 
     /** Returns whether each value is an equal value of the other type. */
     static boolean keepsValue(SqlType from, SqlType to) {
-        return (from.equals(SqlType.DAY_TIME) && to.kind() == ValueType.DURATION)
+        return (from.hasDaysAndTime() && to.kind() == ValueType.DURATION)
                 || isIdentity(
                         Types.isWhole(from) && to.kind() == ValueType.DECIMAL ? Types.widened(from, to.kind()) : from,
                         to);

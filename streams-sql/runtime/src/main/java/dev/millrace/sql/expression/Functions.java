@@ -246,9 +246,10 @@ public final class Functions {
 
     /** Compares intervals without months as durations, which joins and the optimizer know. */
     private static List<Expression> byLengths(List<Expression> values) {
-        return Types.common(values).equals(SqlType.DAY_TIME)
+        SqlType common = Types.common(values);
+        return common.hasDaysAndTime()
                 ? values.stream()
-                        .map(value -> cast(value, SqlType.of(ValueType.DURATION)))
+                        .map(value -> cast(value, Intervals.durationFor(common)))
                         .toList()
                 : compared(values);
     }

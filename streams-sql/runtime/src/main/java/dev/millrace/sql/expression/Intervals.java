@@ -22,8 +22,8 @@ public final class Intervals {
 
     /** Returns an interval without months as a duration, for uses that need only its length. Any other value stays as it is. */
     public static Expression asDuration(Expression value) {
-        return Types.element(value.type()).equals(SqlType.DAY_TIME)
-                ? Functions.cast(value, Types.withElement(value.type(), DURATION))
+        return Types.element(value.type()).hasDaysAndTime()
+                ? Functions.cast(value, Types.withElement(value.type(), durationFor(Types.element(value.type()))))
                 : value;
     }
 
@@ -44,21 +44,24 @@ public final class Intervals {
                         input, written, columns.stream().map(Column::name).toList());
     }
 
-    /** Returns whether sums of a type keep their parts. A duration with nanoseconds is none of PostgreSQL's, and keeps those instead. */
-    public static boolean hasParts(SqlType type) {
-        return type.kind() == ValueType.INTERVAL || type.equals(DURATION);
+    static SqlType durationFor(SqlType type) {
+        return new SqlType(ValueType.DURATION, 0, Math.max(DURATION.scale(), type.scale()), List.of());
+    }
+
+    public static boolean isInterval(SqlType type) {
+        return Types.widens(type.kind(), ValueType.INTERVAL);
     }
 
     /** Sums the months, the days and the times of intervals, each on their own. */
     public static Expression sum(Expression value, UnaryOperator<Expression> summing) {
         SqlType type = resultType(List.of(value));
-        Expression months = type.equals(SqlType.DAY_TIME)
+        Expression months = type.hasDaysAndTime()
                 ? Functions.number("0")
                 : summing.apply(new Call("months of", List.of(value), Types.named("int")));
         List<Expression> sums = List.of(
                 Functions.cast(months, Types.named("bigint")),
                 summing.apply(new Call("days of", List.of(value), Types.named("int"))),
-                summing.apply(new Call("time of", List.of(value), DURATION)));
+                summing.apply(new Call("time of", List.of(value), durationFor(type))));
         return new Call("interval of", sums, type);
     }
 
@@ -66,15 +69,18 @@ public final class Intervals {
     static SqlType resultType(List<Expression> values) {
         List<SqlType> intervals = values.stream()
                 .map(Expression::type)
-                .filter(type -> Types.widens(type.kind(), ValueType.INTERVAL))
+                .filter(Intervals::isInterval)
                 .toList();
         if (intervals.contains(SqlType.of(ValueType.INTERVAL))) {
             return SqlType.of(ValueType.INTERVAL);
         }
-        return intervals.stream()
-                .filter(type -> !hasParts(type))
-                .findFirst()
-                .orElse(intervals.isEmpty() ? DURATION : SqlType.DAY_TIME);
+        SqlType dayTime = SqlType.DAY_TIME;
+        int digits = intervals.stream()
+                .mapToInt(SqlType::scale)
+                .filter(scale -> scale > DURATION.scale())
+                .max()
+                .orElse(0);
+        return intervals.isEmpty() ? DURATION : new SqlType(dayTime.kind(), 0, digits, List.of(), dayTime.foreign());
     }
 
     /** Returns the narrowest type for a constant. */

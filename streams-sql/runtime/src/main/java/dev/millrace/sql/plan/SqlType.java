@@ -58,6 +58,11 @@ public record SqlType(
         return new SqlType(kind, 0, scale, List.of());
     }
 
+    /** Returns whether this is {@link #DAY_TIME}, which may have nanoseconds as a duration may. */
+    public boolean hasDaysAndTime() {
+        return kind == ValueType.INTERVAL && foreign != null;
+    }
+
     public static SqlType decimal(int precision, int scale) {
         return new SqlType(ValueType.DECIMAL, precision, scale, List.of());
     }

@@ -15,6 +15,7 @@ import dev.millrace.sql.plan.SqlType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -44,6 +45,16 @@ class FunctionsTest {
                 .isEqualTo(ValueType.DURATION);
         assertThat(Intervals.asDuration(call("+", elapsed, "1 month")).type().kind())
                 .isEqualTo(ValueType.INTERVAL);
+    }
+
+    @Test
+    void a_difference_of_times_with_nanoseconds_keeps_its_hours_and_its_digits() {
+        Expression span = new Expression.Reference(0, new SqlType(ValueType.DURATION, 0, 9, List.of()));
+        Expression twice = call("+", span, span);
+
+        assertThat(Expressions.value(cast(twice, "text"), Duration.ofHours(20).plusNanos(1)))
+                .isEqualTo("40:00:00.000000002");
+        assertThat(Intervals.asDuration(twice).type()).isEqualTo(span.type());
     }
 
     @Test

@@ -117,7 +117,7 @@ record AggregateCalls(
     private Expression sum(Expression value) {
         if (value.type().equals(Money.TYPE)) {
             return Money.ofCents(measure(Aggregate.Kind.SUM, Money.cents(value)));
-        } else if (Intervals.hasParts(value.type()) && !distinct) {
+        } else if (Intervals.isInterval(value.type()) && !distinct) {
             return Intervals.sum(value, part -> measure(Aggregate.Kind.SUM, part));
         }
         return measure(Aggregate.Kind.SUM, Intervals.asDuration(value));

@@ -40,7 +40,7 @@ final class Casts {
         } else if (type.equals("jsonb")) {
             return call("jsonb", value);
         } else if (type.equals("interval")
-                && (value.type().kind() == ValueType.DURATION || value.type().equals(SqlType.DAY_TIME))) {
+                && (value.type().kind() == ValueType.DURATION || value.type().hasDaysAndTime())) {
             return value;
         } else if (type.equals("interval")
                 && value instanceof Literal literal

@@ -120,7 +120,7 @@ final class RecursiveQuery {
     /** The first part decides the types. A bigint may fill a column of integers, since the whole numbers of most files are bigints. */
     private Expression fit(Expression value, Reference column) {
         SqlType common = Functions.unlimited(Functions.commonType(List.of(column, value)));
-        boolean isLength = common.equals(SqlType.DAY_TIME) && column.type().kind() == ValueType.DURATION;
+        boolean isLength = common.hasDaysAndTime() && Intervals.isInterval(column.type());
         if (!common.collated(null).equals(column.type().collated(null))
                 && !isLength
                 && common.kind() != ValueType.INT64) {
