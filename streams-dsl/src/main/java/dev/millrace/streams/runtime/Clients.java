@@ -39,6 +39,7 @@ public final class Clients {
 
     /** The default of Kafka's consumer. */
     private static final long MAX_POLL_INTERVAL_MS = 300_000;
+
     private static final int OUTLINE_BYTES_MAX = 30 * 1024 * 1024;
 
     /**

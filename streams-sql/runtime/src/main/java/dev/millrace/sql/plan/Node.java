@@ -63,7 +63,9 @@ public sealed interface Node permits Node.Scan, Node.Values, Node.Union, Node.Un
 
     /** Returns whether the times or the order of events matter to this node or to one below it. */
     default boolean dependsOnEventTime() {
-        return contains(node -> node instanceof Window || node instanceof Session || (node instanceof Join join && (join.lookup() || join.interval() != null)));
+        return contains(node -> node instanceof Window
+                || node instanceof Session
+                || (node instanceof Join join && (join.lookup() || join.interval() != null)));
     }
 
     /** A node with one input. Unless it says otherwise, it has the input's columns, and adds its own behind them. */

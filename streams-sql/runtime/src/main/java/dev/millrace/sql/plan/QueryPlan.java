@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the form of the state: {@link #REVISION}, or 0 in the plans of earlier releases
  * @param written the tables with all columns that the views name, also those that no result needs; null if these are no further ones
  */
-public record QueryPlan(List<View> views, @Nullable Long graceMs, int partitions, int revision, @Nullable List<Table> written) {
+public record QueryPlan(
+        List<View> views,
+        @Nullable Long graceMs,
+        int partitions,
+        int revision,
+        @Nullable List<Table> written) {
 
     /**
      * From revision 1 on, steps that keep only failing rows have no store, aggregates and outer joins hold the results of a first load, and a

@@ -59,7 +59,9 @@ final class GroupTranslator {
         var partial = new RelationStep.PartialAggregate(Translation.array(groups), calls, retracts, takesBatches);
         List<Integer> keys = inTwoSteps ? partial.resultGroups() : groups;
         var step = new RelationStep.Aggregate(
-                translation.state("groups", aggregate).holdingLoad(translation.mayHoldLoad(aggregate) && !groups.isEmpty()),
+                translation
+                        .state("groups", aggregate)
+                        .holdingLoad(translation.mayHoldLoad(aggregate) && !groups.isEmpty()),
                 Translation.array(keys),
                 calls,
                 retracts,

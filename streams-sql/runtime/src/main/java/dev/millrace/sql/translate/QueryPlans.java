@@ -78,7 +78,12 @@ public final class QueryPlans {
             views.add(new QueryPlan.View(result, roots.get(views.size())));
         }
         List<Table> written = draft.tables();
-        return new QueryPlan(List.copyOf(views), graceMs, partitions, QueryPlan.REVISION, written.equals(QueryPlan.tablesBelow(roots)) ? null : written);
+        return new QueryPlan(
+                List.copyOf(views),
+                graceMs,
+                partitions,
+                QueryPlan.REVISION,
+                written.equals(QueryPlan.tablesBelow(roots)) ? null : written);
     }
 
     /** Returns the tables that a node of a plan reads, with only the columns that it needs itself. */

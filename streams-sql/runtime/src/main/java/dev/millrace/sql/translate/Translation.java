@@ -1,13 +1,12 @@
 package dev.millrace.sql.translate;
 
-import dev.millrace.sql.plan.Join;
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.sql.expression.Environment;
 import dev.millrace.sql.expression.Evaluator;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.plan.Expression;
+import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Recursion;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A topology while it is built. Stores and topics are numbered in the order of the plan's nodes. */
@@ -46,7 +46,9 @@ final class Translation {
         this.times = new EventTimes(plan);
         this.changes = new Changes(times);
         this.inLoops = Recursion.loopsAmong(plan.nodes());
-        this.lookedUp = Node.inOrder(plan.nodes().stream().flatMap(node -> node instanceof Join join && join.lookup() ? Stream.of(join.right()) : Stream.empty()).toList());
+        this.lookedUp = Node.inOrder(plan.nodes().stream()
+                .flatMap(node -> node instanceof Join join && join.lookup() ? Stream.of(join.right()) : Stream.empty())
+                .toList());
     }
 
     void add(Node node, Supplier<Placed> rows) {

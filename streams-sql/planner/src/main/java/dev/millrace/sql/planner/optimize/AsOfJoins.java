@@ -107,7 +107,13 @@ record AsOfJoins(Variables variables) {
 
     private static boolean dependsOnTime(Relation relation) {
         return switch (relation) {
-            case Joined join -> join.lookup() || TimeBound.intervalOf(join.expressions(), join.left().outputs(), join.right().outputs()) != null;
+            case Joined join ->
+                join.lookup()
+                        || TimeBound.intervalOf(
+                                        join.expressions(),
+                                        join.left().outputs(),
+                                        join.right().outputs())
+                                != null;
             case Relation.Source source -> source.node().dependsOnEventTime();
             default -> relation instanceof Relation.Windowed;
         };
