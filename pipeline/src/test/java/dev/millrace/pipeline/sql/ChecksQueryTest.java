@@ -80,10 +80,11 @@ class ChecksQueryTest {
         var plan =
                 new QueryPlan(List.of(new QueryPlan.View(TABLES.table("orders"), new Node.Union(summaries))), null, 1);
 
+        // These checks read no column.
         assertThat(ChecksQuery.inputsIn(plan, List.of("of_orders", "of_stores")))
                 .isEqualTo(Map.of(
-                        "check of_orders", List.of(TABLES.table("orders")),
-                        "check of_stores", List.of(TABLES.table("stores"))));
+                        "check of_orders", List.of(TABLES.table("orders").withColumns(List.of())),
+                        "check of_stores", List.of(TABLES.table("stores").withColumns(List.of()))));
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.millrace.streams.operator;
 /**
  * Lets the operators of a task send the results of a first load one after the other, so that no result is sent and then taken back.
  *
- * <p>Aggregates and outer joins only store their input until the task has read up to its first position. Each flush then goes through them in
+ * <p>Aggregates, outer joins and OVER only store their input until the task has read up to its first position. Each flush then goes through them in
  * the order of the plan, and one of them may send its results once all before it are done. That may take long, so they pause for a commit after
  * some seconds, or when the memory is full. The task's thread only.
  */

@@ -52,7 +52,7 @@ public sealed interface RelationStep extends Step {
      * @param inLocalTime whether the times of its events have no zone
      * @param keeper null for a step with a store of its own. A step that keeps only failing rows may use the store of this node upstream
      *     instead. The name in {@code store} then tells its rows apart
-     * @param holdsLoad whether an aggregate or an outer join sends its first results only when its task has read a first load
+     * @param holdsLoad whether an aggregate, an outer join or OVER sends its first results only when its task has read a first load
      */
     record State(
             StoreSpec store,

@@ -61,12 +61,12 @@ class ConfigFolderTest {
             assertThat(file.getParent()).hasFileName("layouts");
             Path pipeline = Files.writeString(
                     folder.resolve("pipeline.yaml"),
-                    "connectors: {c: {connector.class: Csv, layout: %s}}".formatted(name.replace(".yaml", "")));
+                    "{variables: {delimiter: 44}, connectors: {c: {connector.class: Csv, layout: %s}}}".formatted(name.replace(".yaml", "")));
             assertThat(PipelineFile.read(pipeline, List.of(file.getParent()))
                             .resolve(Map.of(), Map.of())
                             .connectors()
                             .get("c"))
-                    .containsKey("fields");
+                    .containsKey(name.equals("dbt-seed.yaml") ? "csv.separator.char" : "fields");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.operator.FirstLoad;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.relation.store.HeapSizes;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One early row changes a whole running total, so a load in random order would send all rows at each commit. Therefore the work is limited by
  * a credit that grows with the input. The remaining marks are deferred work, for which a step and the end of a run wait.
+ * All rows of a {@link FirstLoad} are left to that work, which begins when the load is read.
  */
 final class OverOperator extends StatefulOperator {
 
@@ -53,6 +55,9 @@ final class OverOperator extends StatefulOperator {
     private long credit = CREDIT_PER_COMMIT;
     private int commitsSinceChange;
     private long timestampMs;
+
+    /** Whether the backlog has rows of a first load, for which the operators downstream wait. */
+    private boolean hasLoadedRows;
 
     OverOperator(OperatorSetup setup, RelationStep.Over step) {
         super(setup, step);
@@ -119,17 +124,26 @@ final class OverOperator extends StatefulOperator {
 
     @Override
     boolean sendPending(BooleanSupplier timeIsUp) {
-        while (credit > 0 && store.bag(backlogKey).size() > 0) {
+        boolean holds = step.state().holdsLoad() && !context.firstLoad().isTurn(context.stepping());
+        while (!holds && credit > 0 && store.bag(backlogKey).size() > 0) {
             continueBacklog();
         }
         for (byte[] key : changed.values()) {
             var sweep = new Sweep(key);
-            sweep.from(0);
-            sweep.finish();
+            if (!holds) {
+                sweep.from(0);
+                sweep.sendNewRows();
+            }
+            sweep.deferMarks();
         }
         changed.clear();
         releaseHeld();
-        deferred.set(store.bag(backlogKey).size());
+        long backlog = store.bag(backlogKey).size();
+        deferred.set(holds ? 0 : backlog);
+        hasLoadedRows = backlog > 0 && (holds || hasLoadedRows);
+        if (hasLoadedRows && !holds) {
+            context.firstLoad().onPause();
+        }
         return true;
     }
 
@@ -141,7 +155,7 @@ final class OverOperator extends StatefulOperator {
         }
         var sweep = new Sweep(partition.order());
         long rest = sweep.from(nextRow);
-        sweep.finish();
+        sweep.deferMarks();
         nextRow = Math.max(0, rest);
         nextPartition = rest < 0 ? Arrays.copyOf(partition.id, partition.id.length + 1) : partition.id;
     }
@@ -218,11 +232,14 @@ final class OverOperator extends StatefulOperator {
             return hasChanged;
         }
 
-        /** Defers the remaining marks. New rows are sent anyway, or an updated row would be missing meanwhile. */
-        void finish() {
+        /** New rows are sent without credit too, or an updated row would be missing meanwhile. */
+        void sendNewRows() {
             for (long row = tree.firstBlank(); row >= 0; row = tree.firstBlank()) {
                 compute(row, true);
             }
+        }
+
+        void deferMarks() {
             boolean hasMarks = tree.nextMarked(0) >= 0;
             RowBag backlog = store.bag(backlogKey);
             if (hasMarks != backlog.contains(partition)) {

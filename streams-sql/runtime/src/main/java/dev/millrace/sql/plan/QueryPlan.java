@@ -24,7 +24,7 @@ public record QueryPlan(
         @Nullable List<Table> written) {
 
     /**
-     * From revision 1 on, steps that keep only failing rows have no store, aggregates and outer joins hold the results of a first load, and a
+     * From revision 1 on, steps that keep only failing rows have no store, aggregates, outer joins and OVER hold the results of a first load, and a
      * sum counts the scales of its values only if they differ.
      */
     public static final int REVISION = 1;

@@ -13,7 +13,7 @@ record OverTranslator(Over over) {
 
     Placed translate(Translation translation) {
         var step = new RelationStep.Over(
-                translation.state("over"),
+                translation.state("over").holdingLoad(translation.mayHoldLoad(over)),
                 Translation.array(over.groups()),
                 row -> GroupTranslator.sortKey(row, over.order()),
                 over.calls().stream().map(this::call).toList());
