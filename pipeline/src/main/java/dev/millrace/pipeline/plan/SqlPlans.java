@@ -174,7 +174,7 @@ final class SqlPlans {
         }
         StoredQuery stored = inputs.storedQuery(name).orElse(null);
         QueryPlan former = stored == null ? null : PlanJson.read(stored.json());
-        var catalog = new JobCatalog(code(name), job.config(), former == null ? List.of() : former.tables());
+        var catalog = new JobCatalog(code(name), job.config(), former == null ? List.of() : former.tablesAsWritten());
         try {
             List<Query> queries = isOfChecks ? checks(sql, catalog) : views(name, sql, catalog);
             if (queries.isEmpty()) {

@@ -205,6 +205,27 @@ class SqlPlansTest {
             assertThat(InputChange.of(deployed, more, Set.of())).isEmpty();
         }
 
+        @Test
+        void a_step_still_finds_the_unneeded_columns_of_a_file_that_is_gone() throws IOException {
+            String job = JOB.replace("SELECT * FROM orders", "SELECT customer, amount FROM orders").formatted("mart_sum");
+            Map<String, String> deployed = plan(job).configs().get("shop-q");
+            var withoutFile = new Descriptions() {
+                @Override
+                public List<DescribedTopic> of(Request request) {
+                    return request.config().containsKey("input.path") ? List.of() : describe(request);
+                }
+
+                @Override
+                public Optional<StoredQuery> storedQuery(String connector) {
+                    return StoredQuery.in(deployed);
+                }
+            };
+
+            Plan again = plan(job + "sinks: {all: {url: 'jdbc:sqlite:all.db', from: [orders, db]}}", withoutFile);
+
+            assertThat(again.configs().get("shop-q")).isEqualTo(deployed);
+        }
+
         private Map<String, String> configAfter(Map<String, String> deployed, String outputs) throws IOException {
             var descriptions = new Descriptions() {
                 @Override

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.FirstLoad;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.OperatorSetup;
@@ -56,12 +57,13 @@ final class OverOperator extends StatefulOperator {
     private int commitsSinceChange;
     private long timestampMs;
 
-    /** Whether the backlog has rows of a first load, for which the operators downstream wait. */
+    /** Whether the backlog may have rows of a first load, for which the operators downstream wait. After a restart, it may. */
     private boolean hasLoadedRows;
 
     OverOperator(OperatorSetup setup, RelationStep.Over step) {
         super(setup, step);
         this.step = step;
+        this.hasLoadedRows = step.state().holdsLoad();
         this.backlogKey = store.key(BACKLOG);
         this.deferred = setup.committedLong(step.state().store(), CommittedLong.DEFERRED_TAG, 0);
     }
@@ -125,6 +127,7 @@ final class OverOperator extends StatefulOperator {
     @Override
     boolean sendPending(BooleanSupplier timeIsUp) {
         boolean holds = step.state().holdsLoad() && !context.firstLoad().isTurn(context.stepping());
+        hasLoadedRows = holds || (hasLoadedRows && context.stepping() != Stepping.NONE);
         while (!holds && credit > 0 && store.bag(backlogKey).size() > 0) {
             continueBacklog();
         }
@@ -132,6 +135,8 @@ final class OverOperator extends StatefulOperator {
             var sweep = new Sweep(key);
             if (!holds) {
                 sweep.from(0);
+            }
+            if (!hasLoadedRows) {
                 sweep.sendNewRows();
             }
             sweep.deferMarks();
@@ -140,7 +145,7 @@ final class OverOperator extends StatefulOperator {
         releaseHeld();
         long backlog = store.bag(backlogKey).size();
         deferred.set(holds ? 0 : backlog);
-        hasLoadedRows = backlog > 0 && (holds || hasLoadedRows);
+        hasLoadedRows &= backlog > 0;
         if (hasLoadedRows && !holds) {
             context.firstLoad().onPause();
         }

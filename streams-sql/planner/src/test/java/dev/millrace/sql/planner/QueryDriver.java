@@ -147,7 +147,7 @@ public final class QueryDriver implements AutoCloseable {
         applyStepping();
         do {
             commit();
-        } while (tasks().anyMatch(TaskGraph::awaitsPosition));
+        } while (tasks().anyMatch(TaskGraph::awaitsPosition) || hasDeferredWork());
     }
 
     public boolean hasFailingRows() {

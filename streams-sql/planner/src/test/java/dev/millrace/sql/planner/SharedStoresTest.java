@@ -170,6 +170,23 @@ class SharedStoresTest {
     }
 
     @Test
+    void over_sends_a_large_load_in_several_commits() {
+        QueryPlan plan = TABLES.plan("SELECT id, lag(id) OVER (ORDER BY id) FROM orders");
+        try (var query = new QueryDriver(plan)) {
+            query.beginLoad();
+            for (long id = 0; id < 25_000; id++) {
+                query.put("orders", id, Map.of("id", id));
+            }
+            query.onLoadRead();
+            query.commit();
+
+            assertThat(query.hasDeferredWork()).isTrue();
+            query.endLoad();
+            assertThat(query.rows(Tables.RESULT)).hasSize(25_000);
+        }
+    }
+
+    @Test
     void an_event_finds_the_loaded_rows_of_a_view_that_it_looks_up() {
         QueryPlan plan = TABLES.plan("""
                 CREATE VIEW step AS SELECT c.id, o.cents FROM customers c LEFT JOIN orders o ON o.customer = c.id;
