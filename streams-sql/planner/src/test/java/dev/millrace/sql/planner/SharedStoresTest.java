@@ -170,19 +170,18 @@ class SharedStoresTest {
     }
 
     @Test
-    void over_sends_a_large_load_in_several_commits() {
-        QueryPlan plan = TABLES.plan("SELECT id, lag(id) OVER (ORDER BY id) FROM orders");
+    void over_sends_no_result_before_a_first_load_is_read() {
+        QueryPlan plan = TABLES.plan("SELECT id, 1 / (lag(id, 1, id) OVER (ORDER BY id) - id) AS step FROM orders");
         try (var query = new QueryDriver(plan)) {
             query.beginLoad();
-            for (long id = 0; id < 25_000; id++) {
-                query.put("orders", id, Map.of("id", id));
-            }
+            query.put("orders", 1L, Map.of("id", 1L));
+            query.commit();
+
+            assertThat(query.hasFailingRows()).isFalse();
             query.onLoadRead();
             query.commit();
 
-            assertThat(query.hasDeferredWork()).isTrue();
-            query.endLoad();
-            assertThat(query.rows(Tables.RESULT)).hasSize(25_000);
+            assertThat(query.hasFailingRows()).as("the first row divides by 0").isTrue();
         }
     }
 
