@@ -207,7 +207,8 @@ class SqlPlansTest {
 
         @Test
         void a_step_still_finds_the_unneeded_columns_of_a_file_that_is_gone() throws IOException {
-            String job = JOB.replace("SELECT * FROM orders", "SELECT customer, amount FROM orders").formatted("mart_sum");
+            String job = JOB.replace("SELECT * FROM orders", "SELECT customer, amount FROM orders")
+                    .formatted("mart_sum");
             Map<String, String> deployed = plan(job).configs().get("shop-q");
             var withoutFile = new Descriptions() {
                 @Override

@@ -61,7 +61,8 @@ class ConfigFolderTest {
             assertThat(file.getParent()).hasFileName("layouts");
             Path pipeline = Files.writeString(
                     folder.resolve("pipeline.yaml"),
-                    "{variables: {delimiter: 44}, connectors: {c: {connector.class: Csv, layout: %s}}}".formatted(name.replace(".yaml", "")));
+                    "{variables: {delimiter: 44}, connectors: {c: {connector.class: Csv, layout: %s}}}"
+                            .formatted(name.replace(".yaml", "")));
             assertThat(PipelineFile.read(pipeline, List.of(file.getParent()))
                             .resolve(Map.of(), Map.of())
                             .connectors()

@@ -1,9 +1,9 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.operator.Stepping;
-import dev.millrace.streams.operator.FirstLoad;
 import dev.millrace.streams.operator.CommittedLong;
+import dev.millrace.streams.operator.FirstLoad;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.relation.store.HeapSizes;
 import dev.millrace.streams.operator.relation.store.Member;
 import dev.millrace.streams.operator.relation.store.RowBag;
