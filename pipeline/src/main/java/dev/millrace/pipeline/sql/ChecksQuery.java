@@ -97,7 +97,7 @@ public final class ChecksQuery {
         var name = new Expression.Reference(0, SqlType.of(ValueType.STRING));
         var example = new Expression.Reference(1, SqlType.of(ValueType.STRING));
         var rows = new Node.Union(checks.stream().map(ChecksQuery::namedTexts).toList());
-        // A row without a text gives each check its group, also one that passes.
+        // Each check gets a row with a null example, so a passing check still has a group, with the count 0.
         var blanks = new Node.Values(
                 rows.columns(),
                 checks.stream()

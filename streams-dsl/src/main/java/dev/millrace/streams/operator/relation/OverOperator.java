@@ -57,7 +57,7 @@ final class OverOperator extends StatefulOperator {
     private int commitsSinceChange;
     private long timestampMs;
 
-    /** Whether the backlog may have rows of a first load, for which the operators downstream wait. After a restart, it may. */
+    /** Whether the backlog may have rows of a first load, for which the operators downstream wait. A restarted task assumes so. */
     private boolean hasLoadedRows;
 
     OverOperator(OperatorSetup setup, RelationStep.Over step) {

@@ -20,7 +20,7 @@ record Selection(Node node, List<Integer> places) {
         return new Selection(node, upTo(node.columns().size()));
     }
 
-    /** Returns the replacement of a node by one that has only some of its columns. */
+    /** Returns a replacement whose node has only the kept columns of the former node, in that order. */
     static Selection keeping(List<Integer> kept, Node former, Node node) {
         return new Selection(
                 node, upTo(former.columns().size()).stream().map(kept::indexOf).toList());
@@ -47,7 +47,7 @@ record Selection(Node node, List<Integer> places) {
         return IntStream.range(0, end).boxed().toList();
     }
 
-    /** Returns the replacement of the former node, given that of this one. */
+    /** Chains two replacements: this one, and then a replacement of its node. */
     Selection then(Selection next) {
         return new Selection(
                 next.node,
