@@ -40,6 +40,7 @@ public final class OpenBatches {
     public OpenBatches(KafkaProducer<byte[], byte[]> producer) {
         metadata = ClientInternals.get(KafkaProducer.class, producer, "metadata", Metadata.class);
         batches = ClientInternals.get(KafkaProducer.class, producer, "accumulator", RecordAccumulator.class);
+        LazyLz4.installIn(batches);
     }
 
     /** Returns null for a subclass, which may want to see each record, and for settings that don't {@linkplain #suit suit}. */
