@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -48,6 +50,8 @@ public final class PositionStore implements StorageLog.Reader {
     private static final String WORKERS = "";
 
     private record Key(String connector, String kind) {}
+
+    private record Written(Key key, @Nullable PositionRecord value, long timeMs) {}
 
     private final class Connectors implements PositionImage.Deployed {
         @Override
@@ -88,6 +92,10 @@ public final class PositionStore implements StorageLog.Reader {
     private final StatusStore statuses;
     private final @Nullable String workerId;
     private final Set<Long> appliedEarly = new HashSet<>();
+
+    /** This worker's records that the brokers have acknowledged, and that wait for earlier ones; by offset. */
+    private final NavigableMap<Long, Written> acknowledged = new TreeMap<>();
+
     private volatile Supplier<Set<String>> workers = Set::of;
     private volatile long version;
     private volatile @Nullable StorageLog log;
@@ -164,16 +172,27 @@ public final class PositionStore implements StorageLog.Reader {
                     : key.kind().startsWith(NOTE) ? Posting.class : Announcement.class;
             PositionRecord value = record.value() == null ? null : JSON.readValue(record.value(), type);
             apply(key, value, record.offset(), record.timestamp());
+            applyAcknowledged();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Applies this worker's own record if it is the next one. Its tasks then need not wait until it is read back. */
     private synchronized void onWritten(Key key, @Nullable PositionRecord value, RecordMetadata written) {
-        if (written.offset() == image.lastOffset() + 1) {
-            appliedEarly.add(written.offset());
-            apply(key, value, written.offset(), written.timestamp());
+        acknowledged.put(written.offset(), new Written(key, value, written.timestamp()));
+        applyAcknowledged();
+    }
+
+    /**
+     * Applies this worker's own records as far as they follow without a gap, so its tasks need not wait until they are read back. Acknowledgements
+     * may come in any order, and under steady traffic the log's thread never reads up to the newest record.
+     */
+    private void applyAcknowledged() {
+        acknowledged.headMap(image.lastOffset(), true).clear();
+        for (long offset = image.lastOffset() + 1; acknowledged.containsKey(offset); offset++) {
+            Written next = acknowledged.remove(offset);
+            appliedEarly.add(offset);
+            apply(next.key(), next.value(), offset, next.timeMs());
         }
     }
 
