@@ -138,9 +138,13 @@ final class Group extends StoreEntry {
         return true;
     }
 
+    /** A removed group keeps its key until that removal is sent, so that scans still find its last result. */
     @Override
     public byte @Nullable [] toBytes() {
-        return columns == null ? null : StoredRows.toBytes(toRow());
+        if (columns == null) {
+            return sent == null ? null : new byte[0];
+        }
+        return StoredRows.toBytes(toRow());
     }
 
     @Nullable

@@ -15,6 +15,7 @@ import dev.millrace.streams.plan.relation.Rows;
 import dev.millrace.streams.record.RelationBatch;
 import dev.millrace.streams.record.stored.SortKeys;
 import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -68,6 +69,9 @@ final class GroupOperator extends IndexedOperator {
                 step.deadline() == null ? RowStore.NO_DEADLINE : step.deadline().of(row);
         if (dropsAsLate(row, deadlineMs, timestampMs)) {
             return;
+        }
+        if (pending.isEmpty()) {
+            maybeLogNewKeys();
         }
         Group group = open(row, step.groups(), deadlineMs);
         group.timestampMs = timestampMs;
@@ -163,9 +167,23 @@ final class GroupOperator extends IndexedOperator {
         return distinctWeight(bag(group, at, deadlineMs), value, weight);
     }
 
-    /** Finds the result that was last sent for a group. The groups must have no deadline. */
+    /** Finds the results that were last sent for one group, or for those with equal first columns. The groups must have no deadline. */
     @Override
-    boolean scan(byte[] key, Predicate<Member> visitor) {
+    boolean scan(byte[] key, int columns, Predicate<Member> visitor) {
+        if (columns == allColumns.length || held.holds(key)) {
+            return visitGroup(key, visitor);
+        }
+        try (Cursor groups = store.scanEntries(Member.concat(prefix, key), Bytes.EMPTY)) {
+            for (ByteRow rest = groups.next(); rest != null; rest = groups.next()) {
+                if (!visitGroup(Member.concat(key, rest.key()), visitor)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean visitGroup(byte[] key, Predicate<Member> visitor) {
         if (held.holds(key)) {
             return true;
         }
@@ -184,12 +202,7 @@ final class GroupOperator extends IndexedOperator {
         return held.release(
                 this::keys,
                 entry -> {
-                    replace(
-                            null,
-                            result(
-                                    store.entry(Member.concat(prefix, entry.key()), _ -> entry.value(), reader),
-                                    RowStore.NO_DEADLINE),
-                            0);
+                    replace(null, result(reader.apply(entry.value()), RowStore.NO_DEADLINE), 0);
                     onChangeSent();
                 },
                 timeIsUp);
@@ -244,7 +257,6 @@ final class GroupOperator extends IndexedOperator {
             if (calls[at].isExtreme() && group.values[at] == null && group.counts[at] > 0) {
                 group.values[at] = requireNonNull(bag(group, at, deadlineMs).first(Bytes.EMPTY))
                         .row()[0];
-                store.onChanged(group);
             }
             Object value = group.settled(at);
             if (hasScales(group, at) && value instanceof BigDecimal sum) {
@@ -305,6 +317,7 @@ final class GroupOperator extends IndexedOperator {
             hold(-pendingBytes(group));
             group.sent = null;
             group.pending = false;
+            store.onChanged(group); // A scan may have written it while it was pending.
             onChangeSent();
         }
         return pending.isEmpty();

@@ -38,7 +38,7 @@ final class IndexOperator extends IndexedOperator {
     }
 
     @Override
-    boolean scan(byte[] key, Predicate<Member> visitor) {
+    boolean scan(byte[] key, int columns, Predicate<Member> visitor) {
         return store.bag(Member.concat(prefix, key)).scan(visitor);
     }
 

@@ -55,7 +55,7 @@ final class IndexReader {
     boolean scan(byte[] key, Predicate<Member> visitor) {
         Member gone = receivedFor(removed, key);
         long[] copiesToSkip = {gone == null ? 0 : gone.copies};
-        boolean goesOn = index.scan(key, stored -> {
+        boolean goesOn = index.scan(key, keys.length, stored -> {
             @Nullable Object[] own = mapper.apply(stored.row());
             if (own == null) {
                 return true;

@@ -20,9 +20,10 @@ abstract class IndexedOperator extends StatefulOperator {
      * Passes the rows of a key to a visitor, until it returns false. While the operator sends a change, these are the rows before that change.
      *
      * @param key the {@link SortKeys} of its values
+     * @param columns the number of those values. Only an aggregate may have a key of more columns
      * @return false if the visitor has ended the scan
      */
-    abstract boolean scan(byte[] key, Predicate<Member> visitor);
+    abstract boolean scan(byte[] key, int columns, Predicate<Member> visitor);
 
     /** Returns the keys that may have rows, from one on, in their order. */
     abstract Cursor keys(byte[] from);

@@ -61,6 +61,7 @@ final class UpsertOperator extends IndexedOperator {
 
     @Override
     void onChange(@Nullable Object[] keyed, long weight, long timestampMs) {
+        maybeLogNewKeys();
         int last = keyed.length - 1;
         byte[] key = (byte[]) requireNonNull(keyed[last]);
         StoreEntry.Plain entry = store.entry(key, StoreEntry.Plain::new);
@@ -79,7 +80,7 @@ final class UpsertOperator extends IndexedOperator {
     }
 
     @Override
-    boolean scan(byte[] key, Predicate<Member> visitor) {
+    boolean scan(byte[] key, int columns, Predicate<Member> visitor) {
         byte[] recordKey = SortKeys.asList(key);
         @Nullable
         Object[] row =

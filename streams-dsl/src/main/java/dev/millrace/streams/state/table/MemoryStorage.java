@@ -124,7 +124,8 @@ public final class MemoryStorage implements TableStorage {
 
         /** Returns the index of the first row whose key is not lower. */
         int ceiling(byte[] key) {
-            int low = 0;
+            // The new keys of a load mostly ascend.
+            int low = count > 0 && compare(count - 1, key) < 0 ? count : 0;
             int high = count;
             while (low < high) {
                 int middle = (low + high) >>> 1;

@@ -68,7 +68,7 @@ final class SharedIndexes {
         }
         Node side = join.inputs().get(input);
         Keyed filtered = originOf(join, input, true);
-        if (isStoredByKey(filtered)) {
+        if (isStoredByKey(filtered) || (isInFirstGroups(filtered) && !join.preserves(input))) {
             return insert(filtered, false, side, replacement);
         }
         Keyed origin = originOf(join, input, false);
@@ -114,6 +114,15 @@ final class SharedIndexes {
         return origin.rows instanceof Aggregate aggregate
                 && !origin.keys.isEmpty()
                 && origin.keys.equals(Selection.upTo(aggregate.groups().size()));
+    }
+
+    /** An aggregate's store is sorted, so it also finds the groups with equal first columns. A preserved side needs the whole key, to release a held load. */
+    private boolean isInFirstGroups(Keyed origin) {
+        return isOneTask
+                && origin.rows instanceof Aggregate aggregate
+                && !origin.keys.isEmpty()
+                && origin.keys.size() < aggregate.groups().size()
+                && origin.keys.equals(Selection.upTo(origin.keys.size()));
     }
 
     /** Follows the key of one side down through the projections that pass it on, and maybe through filters. */

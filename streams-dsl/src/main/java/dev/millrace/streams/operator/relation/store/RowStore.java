@@ -127,15 +127,17 @@ public final class RowStore implements RestorableStore, TableOwner {
         return admit(key, stored, reader.apply(stored));
     }
 
-    /** Returns the entry of a key for reading only. A key without a value is not cached, since a load may look up very many of those. */
+    /** Returns the entry of a key for reading only. It is cached only if it is likely to be read again, since a load reads very many keys once. */
     @SuppressWarnings("unchecked") // A key's part decides its class.
     public <E extends StoreEntry> E peek(byte[] key, Function<byte @Nullable [], E> reader) {
-        StoreEntry known = cache.get(new ByteKey(key));
+        var wanted = new ByteKey(key);
+        StoreEntry known = cache.get(wanted);
         if (known != null) {
             return (E) known;
         }
         byte[] stored = table.get(key);
-        return stored == null ? reader.apply(null) : admit(key, stored, reader.apply(stored));
+        E entry = reader.apply(stored);
+        return stored != null && table.admits(wanted.hashCode()) ? admit(key, stored, entry) : entry;
     }
 
     public RowBag bag(byte[] key) {
@@ -279,14 +281,14 @@ public final class RowStore implements RestorableStore, TableOwner {
         }
     }
 
-    private void log(StoreEntry entry, long nowMs) {
+    private void log(StoreEntry entry, boolean mayStay, long nowMs) {
         if (entry.written != null || entry.inChangelog) {
             setup.changelog().append(entry.key, entry.written, nowMs);
         }
         entry.inChangelog = entry.written != null;
         entry.written = null;
         entry.unlogged = false;
-        if (!entry.inChangelog || !entry.recurs()) {
+        if (!mayStay || !entry.inChangelog) {
             cache.remove(new ByteKey(entry.key));
             setHeapBytes(entry, 0);
         }
@@ -297,17 +299,17 @@ public final class RowStore implements RestorableStore, TableOwner {
     }
 
     /**
-     * Flushes only the new keys that are unlikely to recur, so that the rows of a load don't pile up as objects. If such a key changes again, it
-     * waits for the flush like any other.
+     * Flushes only the new keys, and drops their entries, so that the keys of a load don't pile up as objects. If such a key changes again, it
+     * waits for the flush like any other. No operator may keep an entry.
      */
     public void logNewKeys(long nowMs) {
-        logEarly(entry -> !entry.inChangelog && !entry.recurs(), nowMs);
+        logEarly(entry -> !entry.inChangelog, nowMs);
     }
 
     /** Flushes those changed entries that a condition selects, of all that the last call has not passed over. */
     private void logEarly(Predicate<StoreEntry> isLogged, long nowMs) {
         keptUnwritten = take(unwritten, keptUnwritten, isLogged, this::write);
-        keptUnlogged = take(unlogged, keptUnlogged, isLogged, entry -> log(entry, nowMs));
+        keptUnlogged = take(unlogged, keptUnlogged, isLogged, entry -> log(entry, false, nowMs));
         hasLoggedEarly = true;
     }
 
@@ -334,7 +336,7 @@ public final class RowStore implements RestorableStore, TableOwner {
 
     public void flush(long nowMs) {
         write();
-        unlogged.forEach(entry -> log(entry, nowMs));
+        unlogged.forEach(entry -> log(entry, entry.recurs(), nowMs));
         unlogged.clear();
         keptUnlogged = 0;
         hasLoggedEarly = false;
