@@ -185,7 +185,7 @@ final class Standbys implements AutoCloseable {
                         standby,
                         () -> standby.loggedTables()
                                 .filter(table -> table.tail() >= LocalTables.BUSY_TAIL_MIN && !table.rows.isWriting())
-                                .forEach(table -> table.checkpointRestored(System.currentTimeMillis())));
+                                .forEach(table -> table.checkpointInBackground(System.currentTimeMillis())));
             }
         }
     }

@@ -88,12 +88,12 @@ public final class LocalTable {
     /** Saves a long restoration, whose rows would take too much memory once the task uses them. */
     public void onRestoreEnd(long wallClockMs) {
         if (tail() >= UNSAVED_RESTORATION_MAX) {
-            checkpointRestored(wallClockMs);
+            checkpointInBackground(wallClockMs);
         }
     }
 
-    /** Has another thread sort and write the restored rows, which takes as long as it took to read them. */
-    public void checkpointRestored(long wallClockMs) {
+    /** Has another thread sort and write the packed rows of a restoration or a load, while this one goes on with other tables. */
+    public void checkpointInBackground(long wallClockMs) {
         Runnable write = rows.detachCheckpoint(topicId, offset, wallClockMs);
         checkpointOffset = offset;
         if (write != null) {

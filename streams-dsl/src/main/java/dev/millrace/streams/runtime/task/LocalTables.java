@@ -151,9 +151,12 @@ public final class LocalTables {
         if (closing || refresh || busy) {
             for (LocalTable table : tables) {
                 // Under load, tails below the average wait, which makes fewer and larger files.
-                boolean due =
-                        closing ? table.tail() > 0 : table.slot.running() && table.tail() >= tails / tables.size();
-                if (refresh || due) {
+                boolean due = closing
+                        ? table.tail() > 0 || table.rows.isWriting()
+                        : table.slot.running() && table.tail() >= tails / tables.size();
+                if (due && !closing && table.tail() >= BUSY_TAIL_MIN) {
+                    table.checkpointInBackground(System.currentTimeMillis());
+                } else if (refresh || due) {
                     table.checkpoint(System.currentTimeMillis(), false);
                 }
             }
@@ -174,11 +177,11 @@ public final class LocalTables {
 
     /** Frees a quarter of the memory. Large sets of changes go first, so that a load keeps its caches; then the largest tables are emptied. */
     private void evict() {
-        for (LocalTable table : tables) {
-            if (table.rows.packedBytes() > memory.allowedBytes() / 8) {
-                table.checkpoint(System.currentTimeMillis(), false);
-            }
-        }
+        List<LocalTable> large = tables.stream()
+                .filter(table -> table.rows.packedBytes() > memory.allowedBytes() / 8)
+                .toList();
+        large.forEach(table -> table.checkpointInBackground(System.currentTimeMillis()));
+        large.forEach(table -> table.rows.awaitDetached());
         var sizes = new HashMap<LocalTable, Long>();
         tables.forEach(table -> sizes.put(table, table.rows.memoryBytes()));
         long excess = memory.measureExcess() + memory.allowedBytes() / 4;

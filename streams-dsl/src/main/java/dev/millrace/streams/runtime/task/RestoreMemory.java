@@ -18,7 +18,7 @@ public final class RestoreMemory {
         long bytesMax = budget.rowBytesPerThread() / MEMORY_DIVISOR;
         if (tables.stream().mapToLong(table -> table.rows.restoredBytes()).sum() > bytesMax / 3 * 2) {
             Collections.max(tables, Comparator.comparingLong(table -> table.rows.restoredBytes()))
-                    .checkpointRestored(System.currentTimeMillis());
+                    .checkpointInBackground(System.currentTimeMillis());
         }
         long excess =
                 tables.stream().mapToLong(table -> table.rows.memoryBytes()).sum() - bytesMax;

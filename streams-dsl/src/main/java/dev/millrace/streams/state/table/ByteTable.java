@@ -264,19 +264,18 @@ public final class ByteTable {
     }
 
     /**
-     * Begins a checkpoint of restored rows, and returns its write for another thread. Meanwhile {@link #restore} goes on, and reads and other
-     * writes wait. A table that is in use writes its checkpoint at once, and returns null.
+     * Begins a checkpoint of restored rows or of committed, packed changes, and returns its write for another thread. Meanwhile {@link #restore}
+     * goes on, and reads and other writes wait. A table with slots writes its checkpoint at once, and returns null.
      */
     public @Nullable Runnable detachCheckpoint(Uuid topicId, long offset, long nowMs) {
         Checkpoint checkpoint = prepare(topicId, offset, nowMs);
         synchronized (this) {
-            if (isInUse()) {
+            if (!slots.isEmpty() || sorted != null) {
                 write(checkpoint, false);
                 return null;
             }
             awaitDetached();
-            detached = new DetachedWrite(storage, restored, floor, checkpoint);
-            restored = new PackedRows();
+            detached = new DetachedWrite(storage, takePacked(), floor, checkpoint);
             return detached;
         }
     }

@@ -40,7 +40,7 @@ final class DetachedWrite implements Runnable {
             if (e.getCause() instanceof RuntimeException failure) {
                 throw failure;
             }
-            throw new IllegalStateException("Restored rows can't be written: " + e.getCause(), e.getCause());
+            throw new IllegalStateException("A checkpoint can't be written: " + e.getCause(), e.getCause());
         }
     }
 }
