@@ -10,6 +10,7 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.state.PlainTableOwner;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.TableOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,24 @@ class LargeTableTest {
             assertThat(table.memoryBytes()).isLessThan(MANY);
             assertThat(storage.checkpoint().offset()).isEqualTo(2);
             assertThat(storage.get(key(3))).isEqualTo(bytes("first"));
+        }
+    }
+
+    @Test
+    void the_packed_changes_of_a_running_table_are_detached_too() {
+        try (DiskStorage storage = open(root, ROOMY, TIGHT)) {
+            var table = new ByteTable(storage, new CachingOwner());
+            table.put(key(1), bytes("committed"));
+
+            Runnable write = table.detachCheckpoint(Uuid.ZERO_UUID, 1, 0);
+            assertThat(storage.checkpoint()).isNull();
+            table.put(key(2), bytes("uncommitted"));
+            write.run();
+
+            assertThat(storage.checkpoint().offset()).isEqualTo(1);
+            assertThat(storage.get(key(2))).isNull();
+            assertThat(table.get(key(1))).isEqualTo(bytes("committed"));
+            assertThat(table.get(key(2))).isEqualTo(bytes("uncommitted"));
         }
     }
 
@@ -205,6 +224,23 @@ class LargeTableTest {
 
     private static DiskStorage open(Path folder, long totalBytes, long heapBytes) {
         return new StateDirectory(folder, new MemoryBudget(totalBytes, heapBytes)).open("log", new TaskId(0, 0));
+    }
+
+    private static final class CachingOwner implements TableOwner {
+        @Override
+        public String name() {
+            return "store";
+        }
+
+        @Override
+        public String layout() {
+            return "test";
+        }
+
+        @Override
+        public boolean hasCache() {
+            return true;
+        }
     }
 
     private static ByteTable table(DiskStorage storage) {

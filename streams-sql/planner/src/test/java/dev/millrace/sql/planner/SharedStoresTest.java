@@ -95,6 +95,53 @@ class SharedStoresTest {
     }
 
     @Test
+    void a_join_finds_groups_by_their_first_column_also_while_their_removal_is_pending() {
+        QueryPlan plan = TABLES.plan("""
+                SELECT c.name, v.page, v.visits, v.customer
+                FROM customers c JOIN (SELECT customer, page, count(*) AS visits FROM visits GROUP BY 1, 2) v ON v.customer = c.id""");
+
+        assertThat(stores(plan)).containsExactlyInAnyOrder("table-1", "table-2", "groups-1");
+        try (var query = new QueryDriver(plan)) {
+            query.put("customers", 7L, Map.of("id", 7L, "name", "Ada"));
+            query.put("visits", 1L, Map.of("id", 1L, "customer", 7L, "page", "home"));
+            query.put("visits", 2L, Map.of("id", 2L, "customer", 7L, "page", "cart"));
+            query.put("visits", 3L, Map.of("id", 3L, "customer", 70L, "page", "cart"));
+            query.commit();
+            query.put("visits", 1L, Map.of("id", 1L, "customer", 7L, "page", "help"));
+            query.put("customers", 7L, Map.of("id", 7L, "name", "Grace"));
+            query.commit();
+            query.crash();
+            query.put("customers", 7L, Map.of("id", 7L, "name", "Edith"));
+            query.commit();
+
+            assertThat(query.rows(Tables.RESULT))
+                    .containsExactlyInAnyOrder(List.of("Edith", "cart", 1L, 7L), List.of("Edith", "help", 1L, 7L));
+        }
+    }
+
+    @Test
+    void keys_of_a_load_that_have_left_the_cache_take_further_rows() {
+        QueryPlan plan = TABLES.plan("""
+                SELECT o.customer, count(*), max(cents) FROM orders o JOIN visits v ON v.customer = o.customer AND v.id <> o.cents GROUP BY 1""");
+        long customers = 1_500;
+
+        try (var query = new QueryDriver(plan)) {
+            query.beginLoad();
+            for (long id = 0; id < 3 * customers; id++) {
+                query.put("visits", id, Map.of("id", id, "customer", id % customers));
+                query.put("orders", id, Map.of("id", id, "customer", id % customers, "cents", -1 - id / customers));
+            }
+            query.commit();
+            query.crash();
+            query.endLoad();
+
+            assertThat(query.rows(Tables.RESULT))
+                    .hasSize((int) customers)
+                    .allMatch(row -> row.subList(1, 3).equals(List.of(9L, -1L)));
+        }
+    }
+
+    @Test
     void many_aggregates_share_their_join() {
         QueryPlan plan = TABLES.plan(totals(100));
 
