@@ -64,7 +64,7 @@ public record Layout(
 
     public List<View> views() {
         return Stream.of(View.values())
-                .filter(view -> jobs.contains(view.job) && (view != View.PAID || hasPayments))
+                .filter(view -> jobs.contains(view.job) && view != (hasPayments ? View.ACTIVITY : View.PAID))
                 .toList();
     }
 

@@ -52,6 +52,18 @@ public enum View {
                                             .get("amount")));
         }
     },
+    /** Shares an index of the orders with {@link #LINES}, and holds a first load in an outer join and in an aggregate. */
+    ACTIVITY(
+            View.FIRST_JOB,
+            "SELECT c.id, count(o.customer) AS orders FROM shop.customers c LEFT JOIN shop.orders o ON o.customer = c.id GROUP BY c.id") {
+        @Override
+        public Stream<Map<String, Object>> rowsIn(Shop shop) {
+            Map<Object, Long> counts = shop.rows(ORDERS).values().stream()
+                    .collect(Collectors.groupingBy(order -> order.get("customer"), Collectors.counting()));
+            return shop.rows(CUSTOMERS).keySet().stream()
+                    .map(id -> Map.of("id", id, "orders", counts.getOrDefault(id, 0L)));
+        }
+    },
     CLASSES(
             View.SECOND_JOB,
             "SELECT orders, count(*) AS customers, sum(amount) AS amount FROM spending GROUP BY orders") {
