@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.sql.plan.Join;
 import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.translate.Explanation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,11 @@ class AsOfJoinTest {
             rate FROM rates WHERE rate > 0 AND placed - interval '1 day' > day ORDER BY day DESC, rate LIMIT 1      | false
             rate FROM rates WHERE since > placed ORDER BY since LIMIT 1                                             | false
             max(since) FROM rates r WHERE r.currency = o.currency AND since < placed                                | false
+            rate FROM rates r WHERE r.currency = o.currency % 2 AND since <= placed ORDER BY since DESC LIMIT 1     | false
+            rate * 2 FROM rates WHERE since <= placed ORDER BY since DESC LIMIT 1                                   | false
+            rate FROM rates WHERE 100 / rate > 1 AND since <= placed ORDER BY since DESC LIMIT 1                    | true
+            rate FROM rates WHERE day <= placed::date ORDER BY day DESC NULLS LAST LIMIT 1                          | false
+            rate FROM rates WHERE since::date <= placed::date ORDER BY since DESC LIMIT 1                           | false
             rate FROM rates WHERE since <= placed ORDER BY since LIMIT 1                                            | true
             rate FROM rates WHERE since <= placed ORDER BY since DESC LIMIT 1 OFFSET 1                              | true
             rate FROM rates WHERE since <= placed AND rate <> o.id ORDER BY since DESC LIMIT 1                      | true
@@ -57,7 +63,22 @@ class AsOfJoinTest {
                                     && join.kind() == Join.Kind.INNER))
                     .as(form)
                     .isEqualTo(comparesPairs);
+            assertThat(Explanation.of(plan).contains("every row of the other input"))
+                    .as(form)
+                    .isEqualTo(comparesPairs);
         }
+    }
+
+    @Test
+    void explain_marks_a_condition_on_the_pairs_of_a_key() {
+        String note = "the condition is tested for all pairs of rows with equal keys";
+
+        assertThat(Explanation.of(TABLES.plan(LATEST))).doesNotContain(note);
+        assertThat(Explanation.of(TABLES.plan(LATEST.replace("LIMIT 1", "LIMIT 2"))))
+                .contains(note);
+        assertThat(Explanation.of(
+                        TABLES.plan("SELECT o.id FROM orders o JOIN rates r ON o.id = r.rate AND r.since <= o.placed")))
+                .doesNotContain(note);
     }
 
     @Test

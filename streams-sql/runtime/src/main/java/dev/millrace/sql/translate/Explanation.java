@@ -17,15 +17,13 @@ import dev.millrace.sql.plan.Timed;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a plan as a tree, with the state of each node and the bound on its size. */
 public final class Explanation {
 
     private static final String INDENT = "  ";
-
-    private static final String ALL_PAIRS =
-            "can be expensive: without an equality, each row meets every row of the other input";
 
     private final UniqueKeys keys = new UniqueKeys(false);
     private final Changes changes;
@@ -93,7 +91,10 @@ public final class Explanation {
             return scan.table().changing() ? "keeps these columns of each row" : null;
         } else if (node instanceof Join join) {
             String state = join.lookup() ? "keeps the second input; " + bound(join.right()) : stateOfSides(join);
-            return comparesAllPairs(join) ? (state == null ? "" : state + "; ") + ALL_PAIRS : state;
+            String cost = join.keys().isEmpty()
+                    ? "can be expensive: without an equality, each row meets every row of the other input"
+                    : "can be expensive: the condition is tested for all pairs of rows with equal keys";
+            return comparesManyPairs(join) ? (state == null ? "" : state + "; ") + cost : state;
         } else if (node instanceof Index index) {
             return index.stored()
                     ? keeps("all rows, once for several joins", node)
@@ -143,11 +144,13 @@ public final class Explanation {
         return later || earlier ? "; can be expensive: a change may reach all " + which + "rows of its partition" : "";
     }
 
-    /** An interval of time narrows the search as a key does, and an input with a single row makes few pairs. */
-    private boolean comparesAllPairs(Join join) {
-        return join.keys().isEmpty()
+    /** An interval of time narrows the search as a key does, and an input with a single row for each key makes few pairs. */
+    private boolean comparesManyPairs(Join join) {
+        return (join.keys().isEmpty() || join.condition() != null)
                 && join.interval() == null
-                && join.inputs().stream().noneMatch(input -> keys.keysOf(input).contains(List.of()));
+                && IntStream.of(0, 1)
+                        .noneMatch(input -> keys.keysOf(join.inputs().get(input)).stream()
+                                .anyMatch(join.keysOf(input)::containsAll));
     }
 
     private @Nullable String stateOfSides(Join join) {

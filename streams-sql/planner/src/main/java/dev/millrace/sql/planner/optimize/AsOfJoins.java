@@ -35,6 +35,7 @@ import dev.millrace.sql.planner.algebra.Relation.Order;
 import dev.millrace.sql.planner.algebra.Relation.Ranked;
 import dev.millrace.sql.planner.algebra.Relation.United;
 import dev.millrace.sql.planner.algebra.Variables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,9 +82,10 @@ record AsOfJoins(Variables variables) {
         if (!(picking.input() instanceof Joined written) || written.contains(AsOfJoins::dependsOnTime)) {
             return picking;
         }
-        Joined join = written.isPlainInner() && within(value, written.left().outputs())
-                ? written.on(written.right(), written.left(), written.expressions())
-                : written;
+        Joined join = withKeysComputed(
+                written.isPlainInner() && within(value, written.left().outputs())
+                        ? written.on(written.right(), written.left(), written.expressions())
+                        : written);
         List<Reference> left = join.left().outputs();
         List<Reference> right = join.right().outputs();
         List<Equality> keys = Equality.among(join.expressions(), left, right);
@@ -103,6 +105,28 @@ record AsOfJoins(Variables variables) {
         List<Expression> conditions =
                 concat(without(join.expressions(), others), List.of(call("=", nearest, bound.version)));
         return picking.on(join.on(withNearest(join, keys, bound, nearest), join.right(), conditions), List.of());
+    }
+
+    /** If each key can fail, and no other condition than the bound guards it, the join would compute the keys for all rows too. */
+    private Joined withKeysComputed(Joined join) {
+        List<Equality> keys = Equality.among(
+                join.expressions(), join.left().outputs(), join.right().outputs());
+        List<Expression> others = without(join.expressions(), map(keys, Equality::condition));
+        if (others.size() != 1
+                || !keys.stream()
+                        .allMatch(key -> Evaluators.mayFail(key.condition()) && !Now.isReadBy(key.condition()))) {
+            return join;
+        }
+        List<Reference> left = map(keys, key -> variables.like(key.left()));
+        List<Reference> right = map(keys, key -> variables.like(key.right()));
+        List<Expression> conditions = new ArrayList<>(others);
+        for (int at = 0; at < keys.size(); at++) {
+            conditions.add(call(keys.get(at).nullsMatch() ? "is not distinct from" : "=", left.get(at), right.get(at)));
+        }
+        return join.on(
+                join.left().extend(zip(left, map(keys, Equality::left))),
+                join.right().extend(zip(right, map(keys, Equality::right))),
+                conditions);
     }
 
     private static boolean dependsOnTime(Relation relation) {
