@@ -123,7 +123,7 @@ public final class Round {
         }
     }
 
-    /** Takes converted rows that have passed no transformation. The {@linkplain #listen listener} may miss them. */
+    /** Takes converted rows that no transformation has changed. The {@linkplain #listen listener} may miss them. */
     public void addAll(SourceRecord first, RecordBlock rows) {
         Table table = table(rows.topic());
         if (table.isNew && table.hasRecords && rows.keys() != null && rows.partition() == null) {

@@ -5,9 +5,12 @@ import dev.millrace.connect.task.Stage;
 import dev.millrace.connect.task.error.ErrorHandler;
 import dev.millrace.connect.task.error.RecordSkippedException;
 import dev.millrace.rows.contract.TableTransform;
+import dev.millrace.rows.contract.batch.ColumnarSourceRecords;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +83,35 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
                 .allMatch(link -> link.predicate() == null
                         && link.transformation() instanceof TableTransform<?> known
                         && known.onlyRenamesTopics());
+    }
+
+    public boolean onlyFilter() {
+        return links.stream()
+                .allMatch(link -> link.transformation() instanceof TableTransform<?> known && known.isFilter());
+    }
+
+    /** Returns the rows of a batch that pass {@linkplain #onlyFilter filters}; null if one fails or changes, so that they have to go one by one. */
+    @SuppressWarnings("ReferenceEquality") // A filter returns the record that it keeps.
+    public static @Nullable ColumnarSourceRecords filter(
+            Transformations<SourceRecord> filters, ColumnarSourceRecords batch) {
+        if (filters.links.isEmpty()) {
+            return batch;
+        }
+        IntStream.Builder passing = IntStream.builder();
+        try {
+            for (int row = 0; row < batch.size(); row++) {
+                SourceRecord record = batch.get(row);
+                SourceRecord result = filters.apply(record);
+                if (result == record) {
+                    passing.add(row);
+                } else if (result != null) {
+                    return null;
+                }
+            }
+        } catch (RuntimeException thrownAgainForTheSingleRecord) {
+            return null;
+        }
+        return batch.pick(passing.build().toArray());
     }
 
     public List<Link<R>> links() {

@@ -1,5 +1,7 @@
 package dev.millrace.connect.task.mirror;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connect.mirror.Conversion;
 import dev.millrace.connect.mirror.Round;
 import dev.millrace.connect.task.convert.Converters;
@@ -82,17 +84,19 @@ public final class MirrorConversion implements Conversion, AutoCloseable {
     }
 
     boolean takesBatches() {
-        return !hasTransformations() && converters.takeBatches();
+        return transformations.onlyFilter() && converters.takeBatches();
     }
 
     @Override
     public void addRows(List<SourceRecord> rows, Round round) {
-        RecordBlock block =
-                rows instanceof ColumnarSourceRecords columns && takesBatches() ? converters.toBlock(columns) : null;
+        ColumnarSourceRecords kept = rows instanceof ColumnarSourceRecords columns && takesBatches()
+                ? Transformations.filter(transformations, columns)
+                : null;
+        RecordBlock block = kept == null || kept.isEmpty() ? null : converters.toBlock(kept);
         if (block == null) {
-            Conversion.super.addRows(rows, round);
+            Conversion.super.addRows(kept == null ? rows : kept, round);
         } else {
-            round.addAll(rows.get(0), block);
+            round.addAll(requireNonNull(kept).get(0), block);
         }
     }
 

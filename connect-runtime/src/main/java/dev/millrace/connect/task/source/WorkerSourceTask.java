@@ -81,7 +81,7 @@ public final class WorkerSourceTask implements WorkerTask {
         this.topicsInUse = topicsInUse;
         this.topicCheck = topicCheck;
         this.vitals = settings.counters().vitals();
-        this.takesBatches = transformations.links().isEmpty()
+        this.takesBatches = transformations.onlyFilter()
                 && settings.deadLetters() == null
                 && converters.takeBatches()
                 && delivery.takesBlocks();
@@ -191,14 +191,20 @@ public final class WorkerSourceTask implements WorkerTask {
 
     /** Returns false if the rows have to go one by one, as those that begin a topic do. */
     private boolean sendWhole(ColumnarSourceRecords columns) {
-        RecordBlock block =
-                takesBatches && !columns.isEmpty() && columns.model().topic().equals(lastTopic)
-                        ? converters.toBlock(columns)
-                        : null;
+        ColumnarSourceRecords kept = takesBatches && columns.model().topic().equals(lastTopic)
+                ? Transformations.filter(transformations, columns)
+                : null;
+        RecordBlock block = kept == null || kept.isEmpty() ? null : converters.toBlock(kept);
         if (block != null) {
-            delivery.sendBlock(columns, block);
+            delivery.sendBlock(kept, block);
+        } else if (kept == null || !kept.isEmpty()) {
+            return false;
         }
-        return block != null;
+        if (kept.size() < columns.size()) {
+            settings.counters().dropped(columns.size() - kept.size());
+            delivery.drop(columns.getLast()); // Its offset follows all rows.
+        }
+        return true;
     }
 
     private boolean send(Iterator<SourceRecord> records) {

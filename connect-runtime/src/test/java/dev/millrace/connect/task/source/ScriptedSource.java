@@ -40,6 +40,10 @@ final class ScriptedSource extends SourceTask {
         script.add(Arrays.asList(records));
     }
 
+    void returns(List<SourceRecord> records) {
+        script.add(records);
+    }
+
     void throwsOnPoll(RuntimeException e) {
         script.add(e);
     }

@@ -37,6 +37,8 @@ final class SourceHarness {
     final List<String> ensured = new ArrayList<>();
     final List<Transformations.Link<SourceRecord>> links = new ArrayList<>();
     SourceTask running = task;
+    StringConverter keys = new StringConverter();
+    StringConverter values = new StringConverter();
     boolean tolerant;
     long retryTimeoutMs;
 
@@ -51,9 +53,8 @@ final class SourceHarness {
     }
 
     WorkerSourceTask workerTask(SourceTaskSettings settings, SourceDelivery delivery) {
-        StringConverter keys = new StringConverter();
+
         keys.configure(Map.of(), true);
-        StringConverter values = new StringConverter();
         values.configure(Map.of(), false);
         return new WorkerSourceTask(
                 settings,

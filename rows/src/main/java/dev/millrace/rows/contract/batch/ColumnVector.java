@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The values of one column of a {@link RowBatch}. All types share this class, so that each call on a column has one target. One thread at a time. */
@@ -210,12 +211,17 @@ public final class ColumnVector {
 
     /** Returns some rows for reading. Their bytes are not copied. */
     public ColumnVector slice(int from, int to) {
-        var part = new ColumnVector(type, scale, 0);
-        part.values = Arrays.copyOfRange(values, from, to);
-        part.nulls = Arrays.copyOfRange(nulls, from, to);
+        return pick(IntStream.range(from, to).toArray());
+    }
+
+    /** Returns the rows with these indexes for reading. Their bytes are not copied. */
+    ColumnVector pick(int[] rows) {
+        var part = new ColumnVector(type, scale, rows.length);
         part.bytes = bytes;
-        for (int row = from; row < to && type.hasBytes(); row++) {
-            part.usedBytes += length(row);
+        for (int at = 0; at < rows.length; at++) {
+            part.values[at] = values[rows[at]];
+            part.nulls[at] = nulls[rows[at]];
+            part.usedBytes += type.hasBytes() ? length(rows[at]) : 0;
         }
         return part;
     }

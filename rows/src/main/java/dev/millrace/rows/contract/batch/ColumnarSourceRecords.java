@@ -41,6 +41,17 @@ public final class ColumnarSourceRecords extends AbstractList<SourceRecord> {
         return values;
     }
 
+    /** Returns the records with these indexes. */
+    public ColumnarSourceRecords pick(int[] rows) {
+        return new ColumnarSourceRecords(
+                model,
+                keys == null
+                        ? null
+                        : new SchemaAndRows(keys.schema(), keys.rows().pick(rows)),
+                new SchemaAndRows(values.schema(), values.rows().pick(rows)),
+                row -> offsets.apply(rows[row]));
+    }
+
     @Override
     public int size() {
         return values.rows().size();

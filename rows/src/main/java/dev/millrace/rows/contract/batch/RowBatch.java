@@ -65,12 +65,13 @@ public final class RowBatch {
     /** Returns some rows for reading. */
     public RowBatch slice(int from, int to) {
         Objects.checkFromToIndex(from, to, size);
-        if (to - from == size) {
-            return this;
-        }
-        var part = new RowBatch(new ColumnVector[columns.length], to - from);
-        Arrays.setAll(part.columns, index -> columns[index].slice(from, to));
-        part.size = to - from;
+        return to - from == size ? this : pick(IntStream.range(from, to).toArray());
+    }
+
+    RowBatch pick(int[] rows) {
+        var part = new RowBatch(new ColumnVector[columns.length], rows.length);
+        Arrays.setAll(part.columns, index -> columns[index].pick(rows));
+        part.size = rows.length;
         return part;
     }
 
