@@ -194,11 +194,15 @@ public final class WorkerSourceTask implements WorkerTask {
         ColumnarSourceRecords kept = takesBatches && columns.model().topic().equals(lastTopic)
                 ? Transformations.filter(transformations, columns)
                 : null;
-        RecordBlock block = kept == null || kept.isEmpty() ? null : converters.toBlock(kept);
-        if (block != null) {
-            delivery.sendBlock(kept, block);
-        } else if (kept == null || !kept.isEmpty()) {
+        if (kept == null) {
             return false;
+        }
+        if (!kept.isEmpty()) {
+            RecordBlock block = converters.toBlock(kept);
+            if (block == null) {
+                return false;
+            }
+            delivery.sendBlock(kept, block);
         }
         if (kept.size() < columns.size()) {
             settings.counters().dropped(columns.size() - kept.size());
