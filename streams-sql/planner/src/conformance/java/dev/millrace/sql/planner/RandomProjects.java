@@ -15,6 +15,15 @@ final class RandomProjects {
 
     private static final List<String> KEYS = List.of("id", "id", "id", "big", "id, part", "s");
 
+    private static final List<String> JOINS = List.of("", "", "LEFT", "LEFT", "RIGHT", "FULL");
+    private static final List<String> MEASURES = List.of(
+            "count(*)",
+            "sum(a.big)",
+            "count(a.s) FILTER (WHERE a.part = 0)",
+            "count(*) FILTER (WHERE a.s IS NULL)",
+            "sum(coalesce(a.big, 1))",
+            "sum(a.big::numeric - a.part)");
+
     private final Random random;
     private final List<String> readable = new ArrayList<>(List.of("keyed", "keyed"));
 
@@ -46,11 +55,12 @@ final class RandomProjects {
             case 3 -> "SELECT id, part, count(*) AS big, max(s) AS s FROM %s GROUP BY id, part".formatted(from);
             case 5, 6 -> {
                 String groups = pick(List.of("b.id, a.part", "a.big, b.part", "a.id + b.id, b.part", "0::int, 1::int"));
-                yield "SELECT * FROM (SELECT %s, %s::bigint, min(a.s) FROM %s a JOIN %s b ON %s GROUP BY %s) x (id, part, big, s)"
+                yield "SELECT * FROM (SELECT %s, %s::bigint, min(a.s) FROM %s a %s JOIN %s b ON %s GROUP BY %s) x (id, part, big, s)"
                         .formatted(
                                 groups,
-                                pick(List.of("count(*)", "sum(a.big)", "count(a.s) FILTER (WHERE a.part = 0)")),
+                                pick(MEASURES),
                                 from,
+                                pick(JOINS),
                                 pick(readable),
                                 condition(),
                                 groups.startsWith("0") ? "()" : groups);
@@ -65,7 +75,7 @@ final class RandomProjects {
                                         .map(column -> pick(List.of("a.", "a.", "b.")) + column)
                                         .collect(joining(", ")),
                                 from,
-                                pick(List.of("", "", "LEFT", "LEFT", "RIGHT", "FULL")),
+                                pick(JOINS),
                                 pick(readable),
                                 condition());
         };

@@ -142,6 +142,27 @@ class SharedStoresTest {
     }
 
     @Test
+    void an_aggregate_goes_before_an_outer_join_and_still_counts_a_row_without_a_partner() {
+        QueryPlan plan = TABLES.plan("""
+                SELECT c.country, count(*) AS lines, count(o.id) AS orders, sum(o.cents::numeric * 2) AS cents
+                FROM customers c LEFT JOIN orders o ON o.customer = c.id GROUP BY c.country""");
+
+        assertThat(stores(plan)).containsExactlyInAnyOrder("table-1", "table-2", "groups-1", "groups-2");
+        try (var query = new QueryDriver(plan)) {
+            query.put("customers", 7L, Map.of("id", 7L, "country", "no"));
+            query.put("customers", 8L, Map.of("id", 8L, "country", "no"));
+            query.put("customers", 9L, Map.of("id", 9L, "country", "jp"));
+            query.put("orders", 1L, Map.of("id", 1L, "customer", 7L, "cents", 5L));
+            query.put("orders", 2L, Map.of("id", 2L, "customer", 7L, "cents", 6L));
+            query.commit();
+
+            assertThat(query.rows(Tables.RESULT))
+                    .map(String::valueOf)
+                    .containsExactlyInAnyOrder("[no, 3, 2, 22]", "[jp, 1, 0, null]");
+        }
+    }
+
+    @Test
     void many_aggregates_share_their_join() {
         QueryPlan plan = TABLES.plan(totals(100));
 

@@ -31,6 +31,7 @@ final class EarlyAggregation {
     /** Each projection between a join and its aggregate may multiply the size of the expressions. */
     private static final int PROJECTIONS_MAX = 2;
 
+    private static final Set<String> ARITHMETIC = Set.of("+", "-", "*");
     private static final Set<ValueType> NO_KEYS = Set.of(ValueType.JSON, ValueType.MAP, ValueType.INTERVAL);
 
     /** The number of aggregates that a node's rows lead to. It is above the limit if something else needs the rows. */
@@ -98,7 +99,9 @@ final class EarlyAggregation {
     }
 
     private boolean isPlain(Join join) {
-        return join.kind() == Join.Kind.INNER
+        return join.kind() != Join.Kind.SEMI
+                && join.kind() != Join.Kind.ANTI
+                && !join.lookup()
                 && join.condition() == null
                 && !join.keys().isEmpty()
                 && !inLoops.contains(join);
@@ -107,6 +110,24 @@ final class EarlyAggregation {
     /** A group would merge 1.0 with 1.00, and 0 with -0, which later expressions can tell apart. */
     private static boolean isGroupable(SqlType type) {
         return type.hasOneForm() && !NO_KEYS.contains(type.kind());
+    }
+
+    /** A row without a partner must not fail, so a value that may fail is computed behind the join. Exact arithmetic of decimals never does. */
+    private static boolean isSafe(Expression value) {
+        return !Evaluators.mayFail(value)
+                || (value instanceof Expression.Call call
+                        && ARITHMETIC.contains(call.function())
+                        && call.type().kind() == ValueType.DECIMAL
+                        && call.arguments().stream().allMatch(EarlyAggregation::isSafe));
+    }
+
+    /** Returns true only for a value that is null if all its columns are. */
+    private static boolean isStrict(Expression value) {
+        return value instanceof Reference
+                || (value instanceof Expression.Call call
+                        && (ARITHMETIC.contains(call.function())
+                                || call.function().matches("cast|[<=>]+"))
+                        && call.arguments().stream().anyMatch(EarlyAggregation::isStrict));
     }
 
     /** An aggregate, and the side of its join that might be aggregated first. Expressions read the columns of the join. */
@@ -147,9 +168,13 @@ final class EarlyAggregation {
                     .toList();
         }
 
-        /** A row without a partner must not fail, so a value that may fail is computed behind the join. */
+        /** An outer join pads a missing row of this side with nulls. It does the same to an early value, which is right only for a strict one. */
         private boolean isEarly(Expression value) {
-            return value.columns().allMatch(this::isOwn) && !Evaluators.mayFail(value);
+            return value.columns().allMatch(this::isOwn) && isSafe(value) && (!isPadded() || isStrict(value));
+        }
+
+        private boolean isPadded() {
+            return join.preserves(1 - input);
         }
 
         private boolean isOwn(Reference read) {
@@ -179,7 +204,12 @@ final class EarlyAggregation {
             List<Aggregate.Call> totals = new ArrayList<>();
             for (Aggregate.Call call : aggregate.calls()) {
                 Aggregate.Kind kind = call.kind() == Aggregate.Kind.COUNT ? Aggregate.Kind.SUM : call.kind();
-                late.add(columns.get(firstResult + totals.size()));
+                Expression partial = columns.get(firstResult + totals.size());
+                boolean countsAllRows = call.argument() == null && call.filter() == null;
+                late.add(
+                        isPadded() && call.kind() == Aggregate.Kind.COUNT
+                                ? orElse(partial, countsAllRows ? 1 : 0)
+                                : partial);
                 totals.add(new Aggregate.Call(kind, late.size() - 1, false, null, call.result(), null));
             }
             List<String> names = aggregate.columns().stream().map(Column::name).toList();
@@ -243,15 +273,18 @@ final class EarlyAggregation {
                     read -> columns.get(isOwn(read) ? firstColumn + groups.indexOf(read) : read.column() + shift));
         }
 
+        private static Expression orElse(Expression count, int otherwise) {
+            return Functions.call(
+                    "coalesce", List.of(count, new Expression.Literal(Integer.toString(otherwise), count.type())));
+        }
+
         /** The sum of no counts is null, but the count of no rows is 0. */
         private List<Expression> withZeroCounts(Aggregate total) {
             List<Expression> results = new ArrayList<>(Selection.columnsOf(total));
             for (int at = 0; at < results.size(); at++) {
                 Expression result = results.get(at);
                 if (aggregate.calls().get(at).kind() == Aggregate.Kind.COUNT) {
-                    results.set(
-                            at,
-                            Functions.call("coalesce", List.of(result, new Expression.Literal("0", result.type()))));
+                    results.set(at, orElse(result, 0));
                 }
             }
             return results;
