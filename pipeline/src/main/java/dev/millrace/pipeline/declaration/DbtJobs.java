@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /** Reads the jobs with {@code dbt}, and collects the sources, checks and warnings that their projects add to the pipeline. */
 final class DbtJobs {
-    private static final String SEED_LAYOUT = "dbt-seed";
+    private static final String SEED_LAYOUT = "internal/dbt-seed";
 
     private final String pipeline;
     private final Layouts layouts;
@@ -39,12 +39,13 @@ final class DbtJobs {
         Path folder = place.places().file().resolveSibling(manifest).resolveSibling(".");
         project.seeds().forEach(seed -> seeds.add(sourceOf(seed, Path.of(manifest), place)));
         for (DataTest test : project.tests()) {
-            tests.add(Map.entry(test.name(), Sql.of(test, folder)));
+            var options = Sql.Options.ofCheck(test.onlyWarns());
+            tests.add(Map.entry(test.name(), new Sql(test.sql(), folder.resolve(test.file()), 1, true, options, Map.of())));
         }
         for (String line : project.warnings()) {
             warnings.add(Diagnostic.warning(pipeline + "-" + job.name(), Text.of(place.key(), ": " + line)));
         }
-        return Sql.of(job, project, folder, parallelism);
+        return new Sql(project.text(), folder, 1, true, Sql.Options.of(job, parallelism), Map.of());
     }
 
     private Endpoint sourceOf(DbtProject.SeedFile seed, Path manifest, Place place) {

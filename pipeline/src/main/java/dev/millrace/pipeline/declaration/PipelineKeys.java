@@ -22,6 +22,7 @@ enum PipelineKeys {
     JOB(
             "{source: Sales.java}",
             "sql dbt outputs tick grace idle functions source class instances standbys config settings"),
+    CHECK("{sql: low-stock.sql, warn: true}", "sql warn"),
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),
     NOTIFY("{url: \"${env:ALERTS}\"}", "url"),
     VIEW(

@@ -57,7 +57,7 @@ public final class PipelineText {
         Map<String, Object> jobs = each(pipeline.jobs(), PipelineText::job);
         jobs.keySet().removeIf(pipeline::hasPrivateResults);
         put(file, "jobs", jobs);
-        put(file, Pipeline.CHECKS, each(pipeline.checks(), Sql::text));
+        put(file, Pipeline.CHECKS, each(pipeline.checks(), PipelineText::check));
         put(file, "stale", pipeline.staleMs() == null ? null : pipeline.staleMs() / 1_000 + "s");
         Map<String, Object> errors = new LinkedHashMap<>();
         put(errors, "tolerance", pipeline.errors().tolerated() ? "all" : null);
@@ -97,6 +97,10 @@ public final class PipelineText {
         put(keys, "config", LiteralSecrets.BY_NAME.mask(new TreeMap<>(job.config())));
         put(keys, "settings", LiteralSecrets.BY_NAME.mask(new TreeMap<>(job.settings())));
         return keys;
+    }
+
+    private static Object check(Sql check) {
+        return check.options().onlyWarns() ? new TreeMap<>(Map.of("sql", check.text(), "warn", "true")) : check.text();
     }
 
     private static Object view(Pipeline.View view) {

@@ -34,19 +34,22 @@ import org.jspecify.annotations.Nullable;
 public record Sql(String text, Path file, int firstLine, boolean keepsLines, Options options, Map<String, Sql> checks) {
 
     /**
-     * The other keys of the job. Lengths of time are as the user typed them, and null if they are absent.
+     * The other keys of the job or check. Lengths of time are as the user typed them, and null if they are absent.
      *
      * @param outputs names or patterns of the views that get a topic; empty without that key
      * @param partitions of the state
+     * @param onlyWarns whether the rows of a check are a warning, and no trouble
      */
     public record Options(
             @Nullable String grace,
             @Nullable String idle,
             @Nullable String tick,
             List<String> outputs,
-            int partitions) {
+            int partitions, boolean onlyWarns) {
 
-        static final Options NONE = new Options(null, null, null, List.of(), 1);
+        static Options ofCheck(boolean onlyWarns) {
+            return new Options(null, null, null, List.of(), 1, onlyWarns);
+        }
 
         static Options of(Entry job, int parallelism) {
             return new Options(
@@ -54,14 +57,9 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
                     job.get("idle").word(),
                     job.get("tick").word(),
                     job.get("outputs").names(),
-                    partitionsIn(job.get("settings"), parallelism));
+                    partitionsIn(job.get("settings"), parallelism), false);
         }
     }
-
-    /** These end the text of a data test of dbt. As a part of the text, its severity survives {@link PipelineText}. */
-    private static final String FAILS = "\n--#severity error";
-
-    private static final String ONLY_WARNS = "\n--#severity warn";
 
     static final String PARTITIONS = "partitions";
     private static final int PARTITIONS_MAX = 1_000;
@@ -74,17 +72,6 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
     static Sql of(Entry job, Function<String, Path> files, Map<String, String> variables, int parallelism) {
         requireOnly("sql", job);
         return of(job.get("sql"), files, variables, Options.of(job, parallelism));
-    }
-
-    /** Reads the keys of a job that has {@code dbt}. */
-    static Sql of(Entry job, DbtProject project, Path folder, int parallelism) {
-        return new Sql(project.text(), folder, 1, true, Options.of(job, parallelism), Map.of());
-    }
-
-    /** @param folder that of the manifest */
-    static Sql of(DataTest test, Path folder) {
-        String text = test.sql() + (test.onlyWarns() ? ONLY_WARNS : FAILS);
-        return new Sql(text, folder.resolve(test.file()), 1, true, Options.NONE, Map.of());
     }
 
     /** Refuses a job that has the key of another kind too. */
@@ -101,7 +88,9 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
         Map<String, Sql> checks = new TreeMap<>();
         for (Entry check : section.entries("{negative_stock: SELECT * FROM stock WHERE count < 0}")) {
             TopicNames.requirePart(check.name(), Text.of(check.place().at(), ": checks: '" + check.name() + "'"));
-            checks.put(check.name(), of(check, files, variables, Options.NONE));
+            Entry query = check.node().isObject() ? check.with(PipelineKeys.CHECK).get("sql") : check;
+            var options = Options.ofCheck(Boolean.TRUE.equals(check.get("warn").flag()));
+            checks.put(check.name(), of(query, files, variables, options));
         }
         return checks;
     }
@@ -112,7 +101,7 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
                 .map(check ->
                         "-- " + check.getKey() + "\n" + check.getValue().text().strip())
                 .collect(Collectors.joining("\n"));
-        return new Sql(text, places.file(), places.line(List.of(Pipeline.CHECKS)), false, Options.NONE, checks);
+        return new Sql(text, places.file(), places.line(List.of(Pipeline.CHECKS)), false, Options.ofCheck(false), checks);
     }
 
     private static Sql of(Entry sql, Function<String, Path> files, Map<String, String> variables, Options options) {
@@ -173,17 +162,8 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
         return !checks.isEmpty();
     }
 
-    public boolean isDataTest() {
-        return onlyWarns() || text.strip().endsWith(FAILS);
-    }
-
-    /** Returns whether this is a check whose rows are a warning, and no trouble. */
-    public boolean onlyWarns() {
-        return text.strip().endsWith(ONLY_WARNS);
-    }
-
     public Sql withOutputs(List<String> outputs) {
-        var other = new Options(options.grace, options.idle, options.tick, outputs, options.partitions);
+        var other = new Options(options.grace, options.idle, options.tick, outputs, options.partitions, false);
         return new Sql(text, file, firstLine, keepsLines, other, checks);
     }
 

@@ -73,7 +73,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
             settings.put(ChecksQuery.NAMES, String.join(",", sql.checks().keySet()));
         }
         sql.checks().forEach((check, query) -> {
-            if (query.onlyWarns()) {
+            if (query.options().onlyWarns()) {
                 settings.merge(ChecksQuery.WARNINGS, check, (earlier, later) -> earlier + "," + later);
             }
         });

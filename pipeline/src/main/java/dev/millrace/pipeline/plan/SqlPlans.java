@@ -232,10 +232,11 @@ final class SqlPlans {
                 }
                 checks.add(new Query(name, 1, statements.get(0).root()));
             } catch (SqlException e) {
-                if (sql.isDataTest()) {
-                    skippedTests.put(name, String.valueOf(e.getMessage()));
+                Place place = pipeline.places().place(Pipeline.CHECKS, name);
+                if (place.exists()) {
+                    refused.add(refusal(e, sql, place, catalog));
                 } else {
-                    refused.add(refusal(e, sql, pipeline.places().place(Pipeline.CHECKS, name), catalog));
+                    skippedTests.put(name, String.valueOf(e.getMessage()));
                 }
             } catch (PipelineException ofInput) {
                 refused.add(ofInput);

@@ -258,6 +258,14 @@ class DbtPlansTest {
         }
 
         @Test
+        void only_warn_like_a_check_with_that_key() throws IOException {
+            Plan plan = plan("checks: {mild: {sql: TABLE orders, warn: true}, strict: {sql: TABLE orders}}");
+
+            assertThat(inputsOf("checks", plan)).containsOnlyKeys("check mild", "check strict");
+            assertThat(plan.configs().get("shop-checks")).containsEntry("job.settings.warning.checks", "mild");
+        }
+
+        @Test
         void get_a_number_if_their_name_is_taken() throws IOException {
             node("test", "none", "TABLE " + ORDERS);
 

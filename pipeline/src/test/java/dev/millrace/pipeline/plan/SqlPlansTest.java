@@ -331,6 +331,8 @@ class SqlPlansTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             checks: {low: SELECT amont FROM orders}   | pipeline.yaml:5: checks.low: no column 'amont'
+            checks: {low: {warn: true}}               | checks.low.sql: is missing
+            checks: {low: {sql: TABLE orders, wran: true}} | unknown key 'checks.low.wran'
             checks: {low: low.sql}                    | checks.low: no file
             checks: {low: SELECT 1}                   | checks: the query reads no table
             checks: {too low: TABLE orders}           | checks: 'too low'

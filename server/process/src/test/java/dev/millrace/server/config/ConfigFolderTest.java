@@ -26,10 +26,11 @@ class ConfigFolderTest {
     Path folder;
 
     static Stream<Path> files() throws IOException {
-        // The module pipeline tests its schema, and MonitoringTest the files for Prometheus and Grafana.
+        // The module pipeline tests its schema and the internal layouts, and MonitoringTest the files for Prometheus and Grafana.
         return Files.walk(CONFIG)
                 .filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"))
-                .filter(file -> !file.getParent().endsWith("monitoring"));
+                .filter(file -> !file.getParent().endsWith("monitoring"))
+                .filter(file -> !file.getParent().endsWith("layouts/internal"));
     }
 
     @ParameterizedTest
@@ -61,13 +62,12 @@ class ConfigFolderTest {
             assertThat(file.getParent()).hasFileName("layouts");
             Path pipeline = Files.writeString(
                     folder.resolve("pipeline.yaml"),
-                    "{variables: {delimiter: 44}, connectors: {c: {connector.class: Csv, layout: %s}}}"
-                            .formatted(name.replace(".yaml", "")));
+                    "connectors: {c: {connector.class: Csv, layout: %s}}".formatted(name.replace(".yaml", "")));
             assertThat(PipelineFile.read(pipeline, List.of(file.getParent()))
                             .resolve(Map.of(), Map.of())
                             .connectors()
                             .get("c"))
-                    .containsKey(name.equals("dbt-seed.yaml") ? "csv.separator.char" : "fields");
+                    .containsKey("fields");
         }
     }
 
