@@ -331,6 +331,18 @@ class QueriesIT {
     }
 
     @Test
+    void a_run_loads_the_models_and_fails_if_it_skips_a_test_with_the_severity_error() throws IOException {
+        Path manifest = terminal.resolve("examples/dbt-project/target/manifest.json");
+        Files.writeString(
+                manifest, Files.readString(manifest).replace("\"warn\"", "\"error\"").replace("amount = 0", "odd(id)"));
+
+        assertThat(terminal.run(1, "bin/millrace run examples/dbt-project"))
+                .contains(Readme.of(terminal.resolve("examples/dbt-project")).outputs().get(1))
+                .containsOnlyOnce("free_orders")
+                .contains("millrace: skipped tests have the severity error");
+    }
+
+    @Test
     void the_sheets_of_a_workbook_are_joined_as_their_page_says() throws IOException {
         Readme readme = Readme.of(terminal.resolve("examples/budget"));
 

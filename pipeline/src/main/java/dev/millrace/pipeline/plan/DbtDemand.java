@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.plan;
 
+import static java.util.Objects.requireNonNull;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -18,7 +20,11 @@ final class DbtDemand {
 
     private DbtDemand() {}
 
-    /** @param skipped the reason for each data test that is left out */
+    /**
+     * Leaves data tests out. A run can't pass without one that may fail, unless the key {@code outputs} leaves out its model.
+     *
+     * @param skipped the reason for each of them
+     */
     static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped) {
         if (skipped.isEmpty()) {
             return pipeline;
@@ -34,6 +40,11 @@ final class DbtDemand {
         List<Diagnostic> warnings = new ArrayList<>(pipeline.warnings());
         byReason.forEach(
                 (reason, tests) -> warnings.add(Diagnostic.warning("", "skips dbt's tests " + tests + ": " + reason)));
+        if (skipped.entrySet().stream().anyMatch(test -> !test.getValue().contains(Outputs.NO_TOPIC)
+                && !requireNonNull(pipeline.checks().get(test.getKey())).options().onlyWarns())) {
+            warnings.add(Diagnostic.warning("", Code.UNVERIFIED.of("skipped tests have the severity error, so a run ends with status 1:"
+                + " remove the cause, or give them the severity warn in dbt")));
+        }
         return pipeline.with(jobs, pipeline.shortForm().sources(), warnings);
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.plan;
 
+import dev.millrace.rows.contract.problem.Code;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.ApplyRequest;
@@ -73,6 +74,14 @@ public record Plan(
                     .forEach(warning -> all.add(Diagnostic.warning(job.config().connector(), warning)));
         }
         return all;
+    }
+
+    /** Returns the warnings that keep a run from passing, since it lacks checks. */
+    public List<String> doubts() {
+        return declaration.warnings().stream()
+                .filter(warning -> warning.problem().code() == Code.UNVERIFIED)
+                .map(Diagnostic::message)
+                .toList();
     }
 
     /** Returns the configs by name. */

@@ -224,7 +224,11 @@ final class SqlPlans {
         List<Query> checks = new ArrayList<>();
         List<PipelineException> refused = new ArrayList<>();
         section.checks().forEach((name, sql) -> {
+ Place place = pipeline.places().place(Pipeline.CHECKS, name);
             try {
+                if (sql.text().isBlank() && !place.exists()) {
+                    throw new SqlException("they are not compiled: run dbt compile without --select");
+                }
                 // The planner keeps a result's name from the tables, and a check may be named after its table.
                 List<Query> statements = queries(ChecksQuery.title(name), sql.text(), catalog, view -> true);
                 if (statements.size() > 1) {
@@ -232,7 +236,6 @@ final class SqlPlans {
                 }
                 checks.add(new Query(name, 1, statements.get(0).root()));
             } catch (SqlException e) {
-                Place place = pipeline.places().place(Pipeline.CHECKS, name);
                 if (place.exists()) {
                     refused.add(refusal(e, sql, place, catalog));
                 } else {

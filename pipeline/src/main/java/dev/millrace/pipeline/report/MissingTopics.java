@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.report;
 
+import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.contract.end.Topics;
@@ -44,7 +45,8 @@ record MissingTopics(Set<String> existing, Set<String> planned, List<Topics> pos
                     "reads topic " + topic + ", which does not exist and which no part of the pipeline writes"
                             + nearest(topic) + ": correct the name, or declare the topic under topics:");
         }
-        if (part.isJob() && part.topics().stream().anyMatch(existing::contains)) {
+        // A check may fail for an empty table.
+        if (part.isJob() && (part.name().equals(Pipeline.CHECKS) || part.topics().stream().anyMatch(existing::contains))) {
             return Finding.error(
                     part,
                     "can't start without topic " + topic + ", to which nothing was written: declare it under topics:");

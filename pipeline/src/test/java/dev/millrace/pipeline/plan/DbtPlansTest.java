@@ -192,6 +192,7 @@ class DbtPlansTest {
 
             assertThat(plan.jobs()).containsOnlyKeys("models");
             assertThat(warningsOf(plan)).singleElement().asString().contains("none", "add it to outputs");
+            assertThat(plan.doubts()).isEmpty();
         }
     }
 
@@ -219,8 +220,9 @@ class DbtPlansTest {
                         "Python models: forecast",
                         "disabled nodes: former",
                         "hooks: vacuum",
-                        "models that depend on skipped nodes: inlined, versions",
-                        "nodes that are not compiled (run dbt compile without --select): unselected",
+                        "models that are not compiled (run dbt compile without --select): unselected",
+"models that depend on skipped nodes: inlined, versions",
+                        
                         "snapshots: history",
                         "tests that depend on skipped nodes: has_versions",
                         "the hooks of: orders",
@@ -281,7 +283,20 @@ class DbtPlansTest {
             Plan plan = plan();
 
             assertThat(inputsOf("checks", plan)).containsOnlyKeys("check fine");
-            assertThat(warningsOf(plan)).singleElement().asString().contains("tests odd: ", "unheard_of");
+            assertThat(plan.doubts()).singleElement().asString().contains("severity error", "status 1");
+            assertThat(warningsOf(plan)).hasSize(2).first().asString().contains("tests odd: ", "unheard_of");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"error, 1", "warn, 0"})
+        void that_are_not_compiled_keep_a_run_from_passing_unless_they_only_warn(String severity, int doubts) throws IOException {
+            node("test", "unique", "", "orders").putObject("config").put("severity", severity).put("error_if", "> 9");
+
+            Plan plan = plan();
+
+            assertThat(plan.jobs()).containsOnlyKeys("models");
+            assertThat(warningsOf(plan).getFirst()).contains("tests unique: ", "run dbt compile");
+            assertThat(plan.doubts()).hasSize(doubts);
         }
     }
 

@@ -32,9 +32,11 @@ class MissingTopicsTest {
     }
 
     private static String ofJob(String... inputs) {
-        var job = Subscriber.ofJob(
-                "sums",
-                "sums",
+        return ofJobNamed("sums", inputs);
+    }
+
+    private static String ofJobNamed(String name, String... inputs) {
+        var job = Subscriber.ofJob(name, name,
                 new JobTopics(
                         Set.of(inputs), List.of(), Set.of(), Set.of(), Set.of(), false, Map.of(), Set.of(), false));
         return String.join("\n", verdicts(job, true));
@@ -57,6 +59,11 @@ class MissingTopicsTest {
     @Test
     void refuses_a_pattern_that_matches_nothing_and_names_the_written_topics() {
         assertThat(ofSink("topics.regex", "shop_.*")).startsWith("error: ").contains("the pipeline writes orders");
+    }
+
+    @Test
+    void refuses_checks_that_never_start_for_an_empty_input() {
+        assertThat(ofJobNamed("checks", "returns")).startsWith("error: job checks can't start without topic returns");
     }
 
     @Test

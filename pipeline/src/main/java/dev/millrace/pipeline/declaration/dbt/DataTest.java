@@ -6,6 +6,7 @@ import java.util.stream.Stream;
  * A data test as a check: a query that has rows while the test fails.
  *
  * @param file has the compiled test, with the same lines
+ * @param sql blank if dbt has not compiled it
  * @param onlyWarns whether its rows are a warning, and no trouble
  */
 public record DataTest(String name, String file, String sql, boolean onlyWarns) {
@@ -30,7 +31,8 @@ public record DataTest(String name, String file, String sql, boolean onlyWarns) 
         String sql = test.get("compiled_code");
         String failures = test.config("fail_calc").asText(COUNT);
         int limit = test.config("limit").asInt(-1);
-        if (!failures.equals(COUNT) || !condition.strip().matches("(!=|<>|>) *0") || limit == 0) {
+        boolean failsAtAnyRow = failures.equals(COUNT) && condition.strip().matches("(!=|<>|>) *0") && limit != 0;
+        if (!failsAtAnyRow && !sql.isBlank()) {
             sql = "SELECT * FROM (SELECT " + failures + " AS failures FROM (SELECT * FROM (" + sql + "\n) test"
                     + (limit < 0 ? "" : " LIMIT " + limit) + ") test) test WHERE failures " + condition;
         }

@@ -72,8 +72,8 @@ record Node(JsonNode json) {
         } else if (get("language").equals("python")) {
             return Optional.of("Python models");
         }
-        return is("seed") || !get("compiled_code").isBlank()
+        return is("seed") || is("test") || !get("compiled_code").isBlank()
                 ? Optional.empty()
-                : Optional.of("nodes that are not compiled (run dbt compile without --select)");
+                : Optional.of("models that are not compiled (run dbt compile without --select)");
     }
 }

@@ -227,7 +227,7 @@ public final class PipelineRun {
             // The sink has released an embedded database by now, or shares its driver with the queries.
             var configured = new ConfiguredPlugins(worker, plugins);
             return Summary.addTo(
-                    report,
+                    report.through() ? report.with(List.of(), part.plan().doubts()) : report,
                     part.whole(),
                     cluster != null,
                     view -> QueryView.of(
