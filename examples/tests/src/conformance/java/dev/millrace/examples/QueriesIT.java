@@ -1,5 +1,8 @@
 package dev.millrace.examples;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.pipeline.sql.SqlJob;
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,6 +39,8 @@ class QueriesIT {
             sinks:
               report: {url: "jdbc:sqlite:report.db", from: views}
             """;
+
+    private static final String REVISION = ",\\\\?\"revision\\\\?\":1";
 
     @TempDir
     Path folder;
@@ -198,6 +203,49 @@ class QueriesIT {
                     .containsOnlyOnce("check free_orders has"));
             server.run("verify shop");
         }
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void recompute_gives_a_deployed_job_of_an_earlier_release_the_plan_of_this_one() throws IOException {
+        createShop();
+        try (var server = new LocalServer(folder)) {
+            String apply = "apply " + folder.resolve("pipeline.yaml");
+            server.run(apply);
+            Map<String, String> config = new HashMap<>(server.connectWorker().config("shop-views"));
+            String plan = config.get(SqlJob.PLAN_SETTING);
+            config.put("name", "shop-views");
+            config.put(SqlJob.PLAN_SETTING, ofEarlierRelease(plan));
+            Path earlier = Files.writeString(folder.resolve("earlier.json"), new ObjectMapper().writeValueAsString(Map.of("name", "shop-views", "config", config)));
+            server.run("apply " + earlier + " --deployment shop --recompute --yes");
+            server.run(apply);
+            assertThat(server.connectWorker().config("shop-views")).doesNotContainEntry(SqlJob.PLAN_SETTING, plan);
+
+            server.run("recompute shop-views --yes");
+
+            assertThat(server.connectWorker().config("shop-views")).containsEntry(SqlJob.PLAN_SETTING, plan);
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
+        }
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void recompute_gives_a_run_of_an_earlier_release_the_plan_of_this_one() throws IOException {
+        createShop();
+        Files.writeString(folder.resolve("pipeline.yaml"), PIPELINE.replace(", follow: true, every: 1ms", ""));
+        terminal.run("bin/millrace run pipeline.yaml");
+        Path kept = folder.resolve("data/shop/.millrace-descriptions");
+        Files.writeString(kept, ofEarlierRelease(Files.readString(kept)));
+
+        terminal.run("bin/millrace recompute pipeline.yaml --yes");
+
+        assertThat(kept).content().containsPattern(REVISION);
+        assertTargetEqualsTheDatabasesAnswer();
+    }
+
+    private static String ofEarlierRelease(String plan) {
+        assertThat(plan).containsPattern(REVISION);
+        return plan.replaceAll(REVISION, "");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.operate.replan;
 
+import java.util.Comparator;
+import dev.millrace.sql.plan.Node;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
@@ -54,7 +56,11 @@ public final class PresentTables {
         return StoredQuery.in(job.config()).map(query -> {
             QueryPlan plan = PlanJson.read(query.json());
             Map<String, PlanFit.Input> inputs = new LinkedHashMap<>();
-            plan.tablesAsWritten().forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
+            // A star needs a table's columns in their order, which its widest scan has.
+            List<Node> widestFirst = plan.nodes().stream()
+                    .sorted(Comparator.comparingInt(node -> node instanceof Node.Scan ? -node.columns().size() : 0))
+                    .toList();
+            Objects.requireNonNullElse(plan.written(), QueryPlan.tablesBelow(widestFirst)).forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
             return new PlanFit(job, query, plan, inputs);
         });
     }

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.common.KafkaException;
 
-/** Plans the stored SQL of jobs that begin again, if their plans don't fit the present tables. One thread. */
+/** Plans the stored SQL of jobs that begin again, if their plans don't fit the present tables or are of an earlier release. One thread. */
 public final class Replanning {
 
     private final ConnectWorker worker;
@@ -40,7 +40,7 @@ public final class Replanning {
     /** The next config of each job that was looked at. */
     private final Map<String, Map<String, String>> configs = new HashMap<>();
 
-    /** @param warnings takes a line for each job whose tables can't be described */
+    /** @param warnings takes a line for each job that has to keep its plan */
     public Replanning(
             ConnectWorker worker, List<DeployedPart> all, Collection<String> jobs, Collection<String> warnings) {
         this.worker = worker;
@@ -65,8 +65,9 @@ public final class Replanning {
     /** Calls itself for the jobs whose views this one reads. */
     private Map<String, String> configOf(DeployedPart job) {
         if (jobs.contains(job) && configs.putIfAbsent(job.connector(), job.config()) == null) {
-            fitOf(job)
-                    .filter(fit -> fit.misfit().isPresent())
+            // A run would return to the plan in its data folder at its next start.
+            boolean upgrades = worker.worker().localDeployment() == null;
+            fitOf(job).filter(fit -> fit.misfit().isPresent() || (upgrades && fit.plan().revision() < QueryPlan.REVISION))
                     .ifPresent(fit -> configs.put(job.connector(), planned(fit)));
         }
         return configs.getOrDefault(job.connector(), job.config());
@@ -97,8 +98,10 @@ public final class Replanning {
             config.put(StateSetting.NAME, StateSetting.of(job.state(), job.records()));
             return config;
         } catch (SqlException e) {
-            throw new PipelineException(
-                    "the query of " + fit.job().connector() + " does not fit its present tables (" + e.getMessage()
+            if (fit.misfit().isEmpty()) {
+                warnings.add(fit.job().connector() + " keeps its plan (" + e.getMessage() + "): apply its file with --recompute");
+                return fit.job().config(); }
+ throw new PipelineException( "the query of " + fit.job().connector() + " does not fit its present tables (" + e.getMessage()
                             + "): restore them, or change the query and apply its file with --recompute",
                     e);
         } catch (IOException e) {

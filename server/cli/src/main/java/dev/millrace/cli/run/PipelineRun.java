@@ -191,7 +191,7 @@ public final class PipelineRun {
         Path data = file.data();
         Pipeline declared = file.resolve();
         try (var server = new PendingServer(RunServerConfig.withoutWorker(options, data))) {
-            var descriptions = new RunDescriptions(file);
+            var descriptions = new RunDescriptions(file, false);
             Ends ends = LocalPlugins.preload(descriptions.worker(Map.of()), declared);
             PipelinePart planned = PipelinePart.of(declared, ends, options.only(), descriptions);
             boolean untilDone = options.untilDone() == null

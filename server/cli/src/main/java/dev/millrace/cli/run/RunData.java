@@ -52,12 +52,12 @@ public final class RunData implements AutoCloseable {
     private List<String> workerTopics = List.of();
 
     /** @throws UserError when no run has left data */
-    public RunData(RunOptions options, Console console) {
+    public RunData(RunOptions options, boolean recomputesAll, Console console) {
         this.file = RunFile.read(options);
         if (!DataDirectory.isOfRun(file.data())) {
             throw noData();
         }
-        this.descriptions = new RunDescriptions(file);
+        this.descriptions = new RunDescriptions(file, recomputesAll);
         Ends ends = LocalPlugins.ends(descriptions.worker(Map.of()).pluginPath());
         this.part =
                 PipelinePart.of(file.resolve(), ends, Set.of(), descriptions).forRun(true);

@@ -77,13 +77,20 @@ public final class RunDescriptions implements Descriptions {
     private static final long KEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RunFile file;
+ private final boolean recomputes;
     private final Kept kept = Kept.empty();
     private final Set<Request> ofFiles = new HashSet<>();
     private boolean tasksRun;
     private long keptAtNs = System.nanoTime();
 
-    RunDescriptions(RunFile file) {
+    RunDescriptions(RunFile file, boolean recomputes) {
         this.file = file;
+        this.recomputes = recomputes;
+    }
+
+    @Override
+    public boolean recomputes() {
+        return recomputes;
     }
 
     @Override
