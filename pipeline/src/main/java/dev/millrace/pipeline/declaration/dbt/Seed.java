@@ -24,31 +24,23 @@ final class Seed {
     private static final Pattern PLAIN_NUMBER = Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d{1,3})?");
     private static final String DAY = "\\d{4}-\\d\\d?-\\d\\d?";
 
-    /** The types that dbt infers. A column gets the first that fits all its values. In a conversion, {@code @} stands for the cell. */
-    private enum Type {
-        INTEGER(cell -> isWhole(cell, Integer.SIZE), "cast(" + NUMBER + " AS integer)"),
-        BIGINT(cell -> isWhole(cell, Long.SIZE), "cast(" + NUMBER + " AS bigint)"),
-        FLOAT(cell -> numberIn(cell) != null, "cast(" + NUMBER + " AS float8)"),
-        DATE(like(DAY), "cast(trim(@) AS date)"),
-        TIMESTAMP(like(DAY + " \\d\\d?:\\d\\d?:\\d\\d?"), "cast(trim(@) AS timestamp)"),
-        ISO_TIMESTAMP(
-                like(DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?(Z|[-+]\\d\\d(:?\\d\\d)?)?"),
-                "cast(trim(@) AS timestamptz) AT TIME ZONE 'UTC'"),
-        BOOLEAN(like("(?i)true|false"), "cast(trim(@) AS boolean)"),
-        TEXT(_ -> true, "@");
+    /** @param conversion SQL in which {@code @} stands for the cell */
+    private record Type(Predicate<String> takes, String conversion) {}
 
-        @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
-        private final Predicate<String> takes;
+    /** The types that dbt infers. A column gets the first that fits all its values. */
+    private static final List<Type> TYPES = List.of(
+            new Type(cell -> isWhole(cell, Integer.SIZE), "cast(" + NUMBER + " AS integer)"),
+            new Type(cell -> isWhole(cell, Long.SIZE), "cast(" + NUMBER + " AS bigint)"),
+            new Type(cell -> numberIn(cell) != null, "cast(" + NUMBER + " AS float8)"),
+            new Type(like(DAY), "cast(trim(@) AS date)"),
+            new Type(like(DAY + " \\d\\d?:\\d\\d?:\\d\\d?"), "cast(trim(@) AS timestamp)"),
+            new Type(
+                    like(DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?(Z|[-+]\\d\\d(:?\\d\\d)?)?"),
+                    "cast(trim(@) AS timestamptz) AT TIME ZONE 'UTC'"),
+            new Type(like("(?i)true|false"), "cast(trim(@) AS boolean)"),
+            new Type(_ -> true, "@"));
 
-        private final String conversion;
-
-        Type(Predicate<String> takes, String conversion) {
-            this.takes = takes;
-            this.conversion = conversion;
-        }
-    }
-
-    private record Column(String name, Set<Type> types) {}
+    private record Column(String name, List<Type> types) {}
 
     private Seed() {}
 
@@ -62,7 +54,7 @@ final class Seed {
     private static String valueOf(Column column, Node seed) {
         String declared = seed.config("column_types").path(column.name).asText("");
         String conversion =
-                declared.isEmpty() ? column.types.iterator().next().conversion : "cast(@ AS " + declared + ")";
+                declared.isEmpty() ? column.types.getFirst().conversion : "cast(@ AS " + declared + ")";
         boolean keepsCase = seed.config("quote_columns").asBoolean(true);
         String cell =
                 "CASE WHEN lower(trim(@)) NOT IN ('', 'null') THEN @ END".replace("@", quoted(column.name.strip()));
@@ -70,7 +62,7 @@ final class Seed {
                 + quoted(keepsCase ? column.name : column.name.toLowerCase(Locale.ROOT));
     }
 
-    /** Only finds the types. The source reports a malformed row. */
+    /** Only finds the types: the source reports a malformed row. A library for CSV in this module would hide a job's own version of it. */
     private static List<Column> columnsIn(String text, int delimiter) {
         Matcher cells = Pattern.compile("(?:\"((?:[^\"]++|\"\")*+)\"|([^%1$s\\r\\n]*+))(%1$s|\\R|\\z)"
                         .formatted("\\x{" + Integer.toHexString(delimiter) + "}"))
@@ -82,7 +74,7 @@ final class Seed {
                     cells.group(1) == null ? cells.group(2) : cells.group(1).replace("\"\"", "\"");
             String value = cell.strip();
             if (isHeader) {
-                columns.add(new Column(cell, EnumSet.allOf(Type.class)));
+                columns.add(new Column(cell, new ArrayList<>(TYPES)));
             } else if (at < columns.size() && !value.isEmpty() && !value.equalsIgnoreCase("null")) {
                 columns.get(at).types.removeIf(type -> !type.takes.test(value));
             }

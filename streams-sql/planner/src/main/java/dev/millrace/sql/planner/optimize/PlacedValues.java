@@ -85,8 +85,7 @@ record PlacedValues(Node node, List<? extends Expression> values) {
         if (input instanceof Node.Project below
                 && (computed.stream().allMatch(Reference.class::isInstance)
                         || below.values().stream().allMatch(Reference.class::isInstance))) {
-            Map<Expression, Expression> definitions = zip(columnsOf(below), below.values());
-            computed = map(computed, value -> replace(value, definitions));
+            computed = map(computed, value -> value.replacing(read -> below.values().get(read.column())));
             input = below.input();
         }
         boolean same = computed.equals(columnsOf(input)) && names.equals(map(input.columns(), Column::name));
