@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch;
 
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.SinkSettings;
 import dev.millrace.connector.elasticsearch.sink.VersionBase;
@@ -23,10 +24,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as documents of Elasticsearch indexes or data streams. */
-public class ElasticsearchSinkConnector extends SinkConnector implements TableSink {
+public class ElasticsearchSinkConnector extends CheckedSink implements TableSink {
 
     private final Translation translation;
-    private Map<String, String> properties = Map.of();
+    
 
     public ElasticsearchSinkConnector() {
         this(Translation.none(SinkSettings.DEFINITION));
@@ -53,25 +54,17 @@ public class ElasticsearchSinkConnector extends SinkConnector implements TableSi
         return translation.validate(settings, ElasticsearchSinkConfig::new);
     }
 
-    /**
-     * Checks the settings.
-     *
-     * @throws ConfigException in one line, when one is wrong
-     */
+    
     @Override
-    public void start(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         Map<String, String> own = translation.applyAndWarn(settings);
         new ElasticsearchSinkConfig(own);
-        properties = Map.copyOf(own);
+        return own;
     }
 
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
+    
 
-    @Override
-    public void stop() {}
+    
 
     @Override
     public SinkTarget openTarget(Map<String, String> settings) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.http;
 
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.http.sink.SinkConfig;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.PluginVersion;
@@ -13,24 +14,21 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** Sends records to a web API as JSON, at least once. */
-public final class HttpSinkConnector extends SinkConnector implements PluginVersion {
+public final class HttpSinkConnector extends CheckedSink implements PluginVersion {
 
-    private Map<String, String> properties = Map.of();
+    
 
     @Override
     public ConfigDef config() {
         return SinkConfig.definition();
     }
 
-    @Override
-    public Config validate(Map<String, String> settings) {
-        return SettingException.validate(config(), settings, SinkConfig::new);
-    }
+    
 
     @Override
-    public void start(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         new SinkConfig(settings);
-        properties = new HashMap<>(settings);
+        return settings;
     }
 
     @Override
@@ -38,11 +36,7 @@ public final class HttpSinkConnector extends SinkConnector implements PluginVers
         return HttpSinkTask.class;
     }
 
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
+    
 
-    @Override
-    public void stop() {}
+    
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.iceberg;
 
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.iceberg.config.PartitionTerm;
 import dev.millrace.connector.iceberg.config.SinkConfig;
 import dev.millrace.connector.iceberg.config.SinkSettings;
@@ -29,9 +30,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Appends events to Iceberg tables, and keeps mirrors and views there, exactly once. */
-public final class IcebergSinkConnector extends SinkConnector implements TableSink, TableConsumer {
+public final class IcebergSinkConnector extends CheckedSink implements TableSink, TableConsumer {
 
-    private Map<String, String> properties = Map.of();
+    
 
     @Override
     public ConfigDef config() {
@@ -68,8 +69,8 @@ public final class IcebergSinkConnector extends SinkConnector implements TableSi
     }
 
     @Override
-    public void start(Map<String, String> settings) {
-        properties = withLibraries(settings).given();
+    protected Map<String, String> checked(Map<String, String> settings) {
+        return withLibraries(settings).given();
     }
 
     @Override
@@ -80,11 +81,10 @@ public final class IcebergSinkConnector extends SinkConnector implements TableSi
     /** A table takes one commit at a time, and each needs the keys of all rows. So there is one task. */
     @Override
     public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return List.of(properties);
+        return super.taskConfigs(1);
     }
 
-    @Override
-    public void stop() {}
+    
 
     /** Moves the offsets in the tables, too. */
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.config.SinkSettings;
@@ -29,10 +30,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as rows of a database's tables. */
-public class JdbcSinkConnector extends SinkConnector implements TableSink, TableConsumer {
+public class JdbcSinkConnector extends CheckedSink implements TableSink, TableConsumer {
 
     private final Translation translation;
-    private Map<String, String> properties = Map.of();
+    
 
     public JdbcSinkConnector() {
         this(Translation.none(SinkSettings.DEFINITION));
@@ -58,25 +59,17 @@ public class JdbcSinkConnector extends SinkConnector implements TableSink, Table
         return translation.validate(settings, TargetCheck::run);
     }
 
-    /**
-     * Checks the settings.
-     *
-     * @throws ConfigException in one line, when one is wrong
-     */
+    
     @Override
-    public void start(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         Map<String, String> own = translation.applyAndWarn(settings);
         new JdbcSinkConfig(own).offsetsTable();
-        properties = Map.copyOf(own);
+        return own;
     }
 
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
+    
 
-    @Override
-    public void stop() {}
+    
 
     /** Changes the offsets in the database too, because they override the worker's. */
     @Override

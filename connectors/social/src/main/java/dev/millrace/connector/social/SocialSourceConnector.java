@@ -1,5 +1,6 @@
 package dev.millrace.connector.social;
 
+import dev.millrace.connector.support.OneTaskSource;
 import dev.millrace.connector.social.source.RecordWriter;
 import dev.millrace.connector.social.source.SocialSettings;
 import dev.millrace.connector.social.source.SocialSourceConfig;
@@ -20,9 +21,9 @@ import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
 
 /** Reads new posts from Bluesky, Mastodon or X. A feed is one connection, so there is one task. */
-public final class SocialSourceConnector extends SourceConnector implements TableSource {
+public final class SocialSourceConnector extends OneTaskSource {
 
-    private Map<String, String> settings = Map.of();
+    
 
     @Override
     public Class<? extends Task> taskClass() {
@@ -36,18 +37,9 @@ public final class SocialSourceConnector extends SourceConnector implements Tabl
 
     /** Checks the settings without a connection. */
     @Override
-    public Config validate(Map<String, String> settings) {
-        return SettingException.validate(config(), settings, SocialSourceConfig::new);
-    }
-
-    @Override
-    public void start(Map<String, String> settings) {
-        this.settings = new SocialSourceConfig(settings).originalsStrings();
-    }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return List.of(Map.copyOf(settings));
+    protected Map<String, String> checked(Map<String, String> settings) {
+        new SocialSourceConfig(settings);
+        return settings;
     }
 
     @Override
@@ -55,8 +47,7 @@ public final class SocialSourceConnector extends SourceConnector implements Tabl
         return List.of(RecordWriter.describe(new SocialSourceConfig(settings)));
     }
 
-    @Override
-    public void stop() {}
+    
 
     /** Without backfill, X does not repeat the posts of an aborted transaction. */
     @Override

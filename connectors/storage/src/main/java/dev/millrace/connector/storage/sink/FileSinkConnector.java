@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink;
 
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.SettingException;
@@ -21,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes records to files, each record once. */
-public abstract class FileSinkConnector extends SinkConnector implements TableSink {
+public abstract class FileSinkConnector extends CheckedSink implements TableSink {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSinkConnector.class);
 
-    private Map<String, String> properties = Map.of();
+    
 
     /** Reads the settings of the format. */
     protected abstract SinkFormat format(Map<String, String> settings);
@@ -40,15 +41,11 @@ public abstract class FileSinkConnector extends SinkConnector implements TableSi
         return SettingException.validate(config(), settings, all -> check(all, true));
     }
 
-    /**
-     * Checks the settings. An unavailable store passes, since the tasks wait for it.
-     *
-     * @throws org.apache.kafka.common.config.ConfigException in one line, when one is wrong
-     */
+    /** An unavailable store passes, since the tasks wait for it. */
     @Override
-    public void start(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         check(settings, false);
-        properties = Map.copyOf(settings);
+        return settings;
     }
 
     private void check(Map<String, String> settings, boolean needsStore) {
@@ -62,13 +59,9 @@ public abstract class FileSinkConnector extends SinkConnector implements TableSi
         }
     }
 
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
+    
 
-    @Override
-    public void stop() {}
+    
 
     /** Moves the offsets in the manifests, too. */
     @Override
