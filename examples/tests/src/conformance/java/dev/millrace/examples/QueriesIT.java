@@ -1,15 +1,15 @@
 package dev.millrace.examples;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.millrace.pipeline.sql.SqlJob;
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.pipeline.sql.SqlJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -118,6 +118,22 @@ class QueriesIT {
     }
 
     @Test
+    void describe_shows_the_largest_stores_with_their_views() throws IOException {
+        createShop();
+        try (var server = new LocalServer(folder)) {
+            server.run("apply " + folder.resolve("pipeline.yaml"));
+
+            for (String name : List.of("shop", "shop-views")) {
+                await().untilAsserted(() -> assertThat(server.run("describe " + name))
+                        .containsPattern(
+                                "largest stores +size +for\n( +shop-views-\\S+-changelog +[\\d.]+ k?B +\\w.*\n){5}(?! +shop-views-)")
+                        .containsPattern("-table-\\d-changelog .* amounts, totals\n"));
+            }
+            assertThat(server.run("describe shop-report")).doesNotContain("largest stores");
+        }
+    }
+
+    @Test
     void a_worker_that_runs_no_code_takes_a_changed_query_and_its_rollback_only_with_recompute() throws IOException {
         createShop();
         try (var server = new LocalServer(folder, Map.of("connect.job.code.allow", "never"))) {
@@ -216,7 +232,9 @@ class QueriesIT {
             String plan = config.get(SqlJob.PLAN_SETTING);
             config.put("name", "shop-views");
             config.put(SqlJob.PLAN_SETTING, ofEarlierRelease(plan));
-            Path earlier = Files.writeString(folder.resolve("earlier.json"), new ObjectMapper().writeValueAsString(Map.of("name", "shop-views", "config", config)));
+            Path earlier = Files.writeString(
+                    folder.resolve("earlier.json"),
+                    new ObjectMapper().writeValueAsString(Map.of("name", "shop-views", "config", config)));
             server.run("apply " + earlier + " --deployment shop --recompute --yes");
             server.run(apply);
             assertThat(server.connectWorker().config("shop-views")).doesNotContainEntry(SqlJob.PLAN_SETTING, plan);
@@ -382,10 +400,13 @@ class QueriesIT {
     void a_run_loads_the_models_and_fails_if_it_skips_a_test_with_the_severity_error() throws IOException {
         Path manifest = terminal.resolve("examples/dbt-project/target/manifest.json");
         Files.writeString(
-                manifest, Files.readString(manifest).replace("\"warn\"", "\"error\"").replace("amount = 0", "odd(id)"));
+                manifest,
+                Files.readString(manifest).replace("\"warn\"", "\"error\"").replace("amount = 0", "odd(id)"));
 
         assertThat(terminal.run(1, "bin/millrace run examples/dbt-project"))
-                .contains(Readme.of(terminal.resolve("examples/dbt-project")).outputs().get(1))
+                .contains(Readme.of(terminal.resolve("examples/dbt-project"))
+                        .outputs()
+                        .get(1))
                 .containsOnlyOnce("free_orders")
                 .contains("millrace: skipped tests have the severity error");
     }

@@ -18,9 +18,9 @@ final class DbtJobs {
     private final String pipeline;
     private final Layouts layouts;
     private final boolean follows;
-    private final List<Endpoint> seeds = new ArrayList<>();
+    final List<Endpoint> seeds = new ArrayList<>();
     private final List<Map.Entry<String, Sql>> tests = new ArrayList<>();
-    private final List<Diagnostic> warnings = new ArrayList<>();
+    final List<Diagnostic> warnings = new ArrayList<>();
 
     /** @param sources those in the file. Seeds are followed if one of them is, so they never decide whether a run ends */
     DbtJobs(String pipeline, Layouts layouts, List<Endpoint> sources) {
@@ -40,7 +40,8 @@ final class DbtJobs {
         project.seeds().forEach(seed -> seeds.add(sourceOf(seed, Path.of(manifest), place)));
         for (DataTest test : project.tests()) {
             var options = Sql.Options.ofCheck(test.onlyWarns());
-            tests.add(Map.entry(test.name(), new Sql(test.sql(), folder.resolve(test.file()), 1, true, options, Map.of())));
+            tests.add(Map.entry(
+                    test.name(), new Sql(test.sql(), folder.resolve(test.file()), 1, true, options, Map.of())));
         }
         for (String line : project.warnings()) {
             warnings.add(Diagnostic.warning(pipeline + "-" + job.name(), Text.of(place.key(), ": " + line)));
@@ -61,10 +62,6 @@ final class DbtJobs {
                 layouts.read(SEED_LAYOUT, place, Map.of("delimiter", Integer.toString(seed.delimiter()))));
     }
 
-    List<Endpoint> seeds() {
-        return seeds;
-    }
-
     /** Adds the data tests to the checks. A name that is taken gets a number. */
     void addTests(Map<String, Sql> checks) {
         for (Map.Entry<String, Sql> test : tests) {
@@ -73,9 +70,5 @@ final class DbtJobs {
                 name = test.getKey() + "_" + number;
             }
         }
-    }
-
-    List<Diagnostic> warnings() {
-        return List.copyOf(warnings);
     }
 }

@@ -1,8 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.pipeline.PipelineException;
-import dev.millrace.pipeline.declaration.dbt.DataTest;
-import dev.millrace.pipeline.declaration.dbt.DbtProject;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.SqlFile;
@@ -45,7 +43,8 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
             @Nullable String idle,
             @Nullable String tick,
             List<String> outputs,
-            int partitions, boolean onlyWarns) {
+            int partitions,
+            boolean onlyWarns) {
 
         static Options ofCheck(boolean onlyWarns) {
             return new Options(null, null, null, List.of(), 1, onlyWarns);
@@ -57,7 +56,8 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
                     job.get("idle").word(),
                     job.get("tick").word(),
                     job.get("outputs").names(),
-                    partitionsIn(job.get("settings"), parallelism), false);
+                    partitionsIn(job.get("settings"), parallelism),
+                    false);
         }
     }
 
@@ -88,7 +88,8 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
         Map<String, Sql> checks = new TreeMap<>();
         for (Entry check : section.entries("{negative_stock: SELECT * FROM stock WHERE count < 0}")) {
             TopicNames.requirePart(check.name(), Text.of(check.place().at(), ": checks: '" + check.name() + "'"));
-            Entry query = check.node().isObject() ? check.with(PipelineKeys.CHECK).get("sql") : check;
+            Entry query =
+                    check.node().isObject() ? check.with(PipelineKeys.CHECK).get("sql") : check;
             var options = Options.ofCheck(Boolean.TRUE.equals(check.get("warn").flag()));
             checks.put(check.name(), of(query, files, variables, options));
         }
@@ -101,7 +102,8 @@ public record Sql(String text, Path file, int firstLine, boolean keepsLines, Opt
                 .map(check ->
                         "-- " + check.getKey() + "\n" + check.getValue().text().strip())
                 .collect(Collectors.joining("\n"));
-        return new Sql(text, places.file(), places.line(List.of(Pipeline.CHECKS)), false, Options.ofCheck(false), checks);
+        return new Sql(
+                text, places.file(), places.line(List.of(Pipeline.CHECKS)), false, Options.ofCheck(false), checks);
     }
 
     private static Sql of(Entry sql, Function<String, Path> files, Map<String, String> variables, Options options) {

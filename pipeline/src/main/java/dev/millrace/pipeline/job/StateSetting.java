@@ -98,14 +98,17 @@ public final class StateSetting {
                                         + " in the job's config"));
     }
 
-    /** Adds topics to those that a config agrees to leave behind. Its setting has to be usable. */
-    static Map<String, String> discarding(Map<String, String> config, List<String> topics) {
-        StateOutline outline;
+    static StateOutline outlineIn(Map<String, String> config) {
         try {
-            outline = JSON.readValue(jsonIn(config), StateOutline.class);
+            return JSON.readValue(jsonIn(config), StateOutline.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(NAME + " is not usable", e);
         }
+    }
+
+    /** Adds topics to those that a config agrees to leave behind. Its setting has to be usable. */
+    static Map<String, String> discarding(Map<String, String> config, List<String> topics) {
+        StateOutline outline = outlineIn(config);
         List<String> discard = Stream.concat(outline.discard().stream(), topics.stream())
                 .distinct()
                 .toList();

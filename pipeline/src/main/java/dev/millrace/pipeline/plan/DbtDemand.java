@@ -1,12 +1,11 @@
 package dev.millrace.pipeline.plan;
 
-import static java.util.Objects.requireNonNull;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.SqlFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +16,8 @@ import java.util.TreeMap;
 
 /** Narrows the dbt projects of a pipeline down to the parts that can be planned, and that are read. */
 final class DbtDemand {
+    private static final String NOT_RUN =
+            "skipped tests have the severity error, so a run ends with status 1: remove the cause, or give them the severity warn in dbt";
 
     private DbtDemand() {}
 
@@ -40,10 +41,11 @@ final class DbtDemand {
         List<Diagnostic> warnings = new ArrayList<>(pipeline.warnings());
         byReason.forEach(
                 (reason, tests) -> warnings.add(Diagnostic.warning("", "skips dbt's tests " + tests + ": " + reason)));
-        if (skipped.entrySet().stream().anyMatch(test -> !test.getValue().contains(Outputs.NO_TOPIC)
-                && !requireNonNull(pipeline.checks().get(test.getKey())).options().onlyWarns())) {
-            warnings.add(Diagnostic.warning("", Code.UNVERIFIED.of("skipped tests have the severity error, so a run ends with status 1:"
-                + " remove the cause, or give them the severity warn in dbt")));
+        if (pipeline.checks().entrySet().stream()
+                .filter(check -> !check.getValue().options().onlyWarns())
+                .map(check -> skipped.get(check.getKey()))
+                .anyMatch(reason -> reason != null && !reason.contains(Outputs.NO_TOPIC))) {
+            warnings.add(Diagnostic.warning("", Code.UNVERIFIED.of(NOT_RUN)));
         }
         return pipeline.with(jobs, pipeline.shortForm().sources(), warnings);
     }

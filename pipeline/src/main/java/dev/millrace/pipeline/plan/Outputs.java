@@ -19,7 +19,7 @@ import java.util.regex.PatternSyntaxException;
 
 /** Decides which views get a topic, and refuses the readers of the others. */
 final class Outputs {
- static final String NO_TOPIC = " has no topic: add it to outputs of job ";
+    static final String NO_TOPIC = " has no topic: add it to outputs of job ";
 
     /** A name or pattern by which a sink or a job in Java reads topics. */
     private record Reader(Place place, Pattern topics) {}

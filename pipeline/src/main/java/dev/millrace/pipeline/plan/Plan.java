@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.plan;
 
-import dev.millrace.rows.contract.problem.Code;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.ApplyRequest;
@@ -16,6 +15,7 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.expression.InexactCollations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -224,7 +224,7 @@ final class SqlPlans {
         List<Query> checks = new ArrayList<>();
         List<PipelineException> refused = new ArrayList<>();
         section.checks().forEach((name, sql) -> {
- Place place = pipeline.places().place(Pipeline.CHECKS, name);
+            Place place = pipeline.places().place(Pipeline.CHECKS, name);
             try {
                 if (sql.text().isBlank() && !place.exists()) {
                     throw new SqlException("they are not compiled: run dbt compile without --select");

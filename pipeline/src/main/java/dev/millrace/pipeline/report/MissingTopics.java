@@ -46,7 +46,9 @@ record MissingTopics(Set<String> existing, Set<String> planned, List<Topics> pos
                             + nearest(topic) + ": correct the name, or declare the topic under topics:");
         }
         // A check may fail for an empty table.
-        if (part.isJob() && (part.name().equals(Pipeline.CHECKS) || part.topics().stream().anyMatch(existing::contains))) {
+        if (part.isJob()
+                && (part.name().equals(Pipeline.CHECKS)
+                        || part.topics().stream().anyMatch(existing::contains))) {
             return Finding.error(
                     part,
                     "can't start without topic " + topic + ", to which nothing was written: declare it under topics:");

@@ -221,8 +221,7 @@ class DbtPlansTest {
                         "disabled nodes: former",
                         "hooks: vacuum",
                         "models that are not compiled (run dbt compile without --select): unselected",
-"models that depend on skipped nodes: inlined, versions",
-                        
+                        "models that depend on skipped nodes: inlined, versions",
                         "snapshots: history",
                         "tests that depend on skipped nodes: has_versions",
                         "the hooks of: orders",
@@ -289,8 +288,12 @@ class DbtPlansTest {
 
         @ParameterizedTest
         @CsvSource({"error, 1", "warn, 0"})
-        void that_are_not_compiled_keep_a_run_from_passing_unless_they_only_warn(String severity, int doubts) throws IOException {
-            node("test", "unique", "", "orders").putObject("config").put("severity", severity).put("error_if", "> 9");
+        void that_are_not_compiled_keep_a_run_from_passing_unless_they_only_warn(String severity, int doubts)
+                throws IOException {
+            node("test", "unique", "", "orders")
+                    .putObject("config")
+                    .put("severity", severity)
+                    .put("error_if", "> 9");
 
             Plan plan = plan();
 

@@ -36,7 +36,9 @@ class MissingTopicsTest {
     }
 
     private static String ofJobNamed(String name, String... inputs) {
-        var job = Subscriber.ofJob(name, name,
+        var job = Subscriber.ofJob(
+                name,
+                name,
                 new JobTopics(
                         Set.of(inputs), List.of(), Set.of(), Set.of(), Set.of(), false, Map.of(), Set.of(), false));
         return String.join("\n", verdicts(job, true));

@@ -1,15 +1,14 @@
 package dev.millrace.connector.elasticsearch;
 
-import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.SinkSettings;
 import dev.millrace.connector.elasticsearch.sink.VersionBase;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.verify.IndexTarget;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.contract.TableSink;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,9 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public class ElasticsearchSinkConnector extends CheckedSink implements TableSink {
 
     private final Translation translation;
-    
 
     public ElasticsearchSinkConnector() {
         this(Translation.none(SinkSettings.DEFINITION));
@@ -54,17 +50,12 @@ public class ElasticsearchSinkConnector extends CheckedSink implements TableSink
         return translation.validate(settings, ElasticsearchSinkConfig::new);
     }
 
-    
     @Override
     protected Map<String, String> checked(Map<String, String> settings) {
         Map<String, String> own = translation.applyAndWarn(settings);
         new ElasticsearchSinkConfig(own);
         return own;
     }
-
-    
-
-    
 
     @Override
     public SinkTarget openTarget(Map<String, String> settings) {

@@ -1,29 +1,19 @@
 package dev.millrace.connector.http;
 
-import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.http.sink.SinkConfig;
-import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.rows.contract.PluginVersion;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 
 /** Sends records to a web API as JSON, at least once. */
 public final class HttpSinkConnector extends CheckedSink implements PluginVersion {
-
-    
 
     @Override
     public ConfigDef config() {
         return SinkConfig.definition();
     }
-
-    
 
     @Override
     protected Map<String, String> checked(Map<String, String> settings) {
@@ -35,8 +25,4 @@ public final class HttpSinkConnector extends CheckedSink implements PluginVersio
     public Class<? extends Task> taskClass() {
         return HttpSinkTask.class;
     }
-
-    
-
-    
 }

@@ -1,10 +1,10 @@
 package dev.millrace.connector.iceberg;
 
-import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.iceberg.config.PartitionTerm;
 import dev.millrace.connector.iceberg.config.SinkConfig;
 import dev.millrace.connector.iceberg.config.SinkSettings;
 import dev.millrace.connector.iceberg.sink.IcebergTarget;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.history.HistoryTarget;
@@ -25,14 +25,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Appends events to Iceberg tables, and keeps mirrors and views there, exactly once. */
 public final class IcebergSinkConnector extends CheckedSink implements TableSink, TableConsumer {
-
-    
 
     @Override
     public ConfigDef config() {
@@ -83,8 +80,6 @@ public final class IcebergSinkConnector extends CheckedSink implements TableSink
     public List<Map<String, String>> taskConfigs(int maxTasks) {
         return super.taskConfigs(1);
     }
-
-    
 
     /** Moves the offsets in the tables, too. */
     @Override

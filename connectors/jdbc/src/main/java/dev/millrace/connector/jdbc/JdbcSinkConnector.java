@@ -1,11 +1,11 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.config.SinkSettings;
 import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
 import dev.millrace.connector.jdbc.sink.verify.TargetCheck;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.history.HistoryTarget;
@@ -15,7 +15,6 @@ import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSink;
 import dev.millrace.rows.contract.problem.Problem;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,9 +22,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 public class JdbcSinkConnector extends CheckedSink implements TableSink, TableConsumer {
 
     private final Translation translation;
-    
 
     public JdbcSinkConnector() {
         this(Translation.none(SinkSettings.DEFINITION));
@@ -59,17 +55,12 @@ public class JdbcSinkConnector extends CheckedSink implements TableSink, TableCo
         return translation.validate(settings, TargetCheck::run);
     }
 
-    
     @Override
     protected Map<String, String> checked(Map<String, String> settings) {
         Map<String, String> own = translation.applyAndWarn(settings);
         new JdbcSinkConfig(own).offsetsTable();
         return own;
     }
-
-    
-
-    
 
     /** Changes the offsets in the database too, because they override the worker's. */
     @Override

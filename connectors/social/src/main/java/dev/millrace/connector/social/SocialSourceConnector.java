@@ -1,6 +1,5 @@
 package dev.millrace.connector.social;
 
-import dev.millrace.connector.support.OneTaskSource;
 import dev.millrace.connector.social.source.RecordWriter;
 import dev.millrace.connector.social.source.SocialSettings;
 import dev.millrace.connector.social.source.SocialSourceConfig;
@@ -8,22 +7,17 @@ import dev.millrace.connector.social.source.SystemTime;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Json;
 import dev.millrace.connector.social.source.http.ApiClient;
-import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.OneTaskSource;
 import dev.millrace.rows.contract.Table;
-import dev.millrace.rows.contract.TableSource;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
-import org.apache.kafka.connect.source.SourceConnector;
 
 /** Reads new posts from Bluesky, Mastodon or X. A feed is one connection, so there is one task. */
 public final class SocialSourceConnector extends OneTaskSource {
-
-    
 
     @Override
     public Class<? extends Task> taskClass() {
@@ -46,8 +40,6 @@ public final class SocialSourceConnector extends OneTaskSource {
     public List<Table> describe(Map<String, String> settings) {
         return List.of(RecordWriter.describe(new SocialSourceConfig(settings)));
     }
-
-    
 
     /** Without backfill, X does not repeat the posts of an aborted transaction. */
     @Override

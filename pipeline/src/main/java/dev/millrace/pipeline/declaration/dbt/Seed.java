@@ -4,10 +4,8 @@ import dev.millrace.pipeline.declaration.TextFile;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,8 +51,7 @@ final class Seed {
 
     private static String valueOf(Column column, Node seed) {
         String declared = seed.config("column_types").path(column.name).asText("");
-        String conversion =
-                declared.isEmpty() ? column.types.getFirst().conversion : "cast(@ AS " + declared + ")";
+        String conversion = declared.isEmpty() ? column.types.getFirst().conversion : "cast(@ AS " + declared + ")";
         boolean keepsCase = seed.config("quote_columns").asBoolean(true);
         String cell =
                 "CASE WHEN lower(trim(@)) NOT IN ('', 'null') THEN @ END".replace("@", quoted(column.name.strip()));

@@ -67,7 +67,9 @@ public final class Replanning {
         if (jobs.contains(job) && configs.putIfAbsent(job.connector(), job.config()) == null) {
             // A run would return to the plan in its data folder at its next start.
             boolean upgrades = worker.worker().localDeployment() == null;
-            fitOf(job).filter(fit -> fit.misfit().isPresent() || (upgrades && fit.plan().revision() < QueryPlan.REVISION))
+            fitOf(job)
+                    .filter(fit ->
+                            fit.misfit().isPresent() || (upgrades && fit.plan().revision() < QueryPlan.REVISION))
                     .ifPresent(fit -> configs.put(job.connector(), planned(fit)));
         }
         return configs.getOrDefault(job.connector(), job.config());
@@ -99,9 +101,12 @@ public final class Replanning {
             return config;
         } catch (SqlException e) {
             if (fit.misfit().isEmpty()) {
-                warnings.add(fit.job().connector() + " keeps its plan (" + e.getMessage() + "): apply its file with --recompute");
-                return fit.job().config(); }
- throw new PipelineException( "the query of " + fit.job().connector() + " does not fit its present tables (" + e.getMessage()
+                warnings.add(fit.job().connector() + " keeps its plan (" + e.getMessage()
+                        + "): apply its file with --recompute");
+                return fit.job().config();
+            }
+            throw new PipelineException(
+                    "the query of " + fit.job().connector() + " does not fit its present tables (" + e.getMessage()
                             + "): restore them, or change the query and apply its file with --recompute",
                     e);
         } catch (IOException e) {

@@ -77,7 +77,7 @@ public final class RunDescriptions implements Descriptions {
     private static final long KEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RunFile file;
- private final boolean recomputes;
+    private final boolean recomputes;
     private final Kept kept = Kept.empty();
     private final Set<Request> ofFiles = new HashSet<>();
     private boolean tasksRun;

@@ -26,7 +26,8 @@ class ConfigFolderTest {
     Path folder;
 
     static Stream<Path> files() throws IOException {
-        // The module pipeline tests its schema and the internal layouts, and MonitoringTest the files for Prometheus and Grafana.
+        // The module pipeline tests its schema and the internal layouts, and MonitoringTest the files for Prometheus
+        // and Grafana.
         return Files.walk(CONFIG)
                 .filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"))
                 .filter(file -> !file.getParent().endsWith("monitoring"))

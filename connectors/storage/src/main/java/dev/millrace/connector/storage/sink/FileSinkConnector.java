@@ -1,12 +1,11 @@
 package dev.millrace.connector.storage.sink;
 
-import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.TableSink;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,7 +14,6 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,8 +23,6 @@ import org.slf4j.LoggerFactory;
 public abstract class FileSinkConnector extends CheckedSink implements TableSink {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSinkConnector.class);
-
-    
 
     /** Reads the settings of the format. */
     protected abstract SinkFormat format(Map<String, String> settings);
@@ -58,10 +54,6 @@ public abstract class FileSinkConnector extends CheckedSink implements TableSink
             LOG.info("The output is not checked: {}", e.getMessage());
         }
     }
-
-    
-
-    
 
     /** Moves the offsets in the manifests, too. */
     @Override

@@ -1,7 +1,9 @@
 package dev.millrace.cli.command.deploy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.OperationClient;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.command.Command;
@@ -12,16 +14,20 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.cli.deploy.Description;
 import dev.millrace.cli.deploy.Selection;
+import dev.millrace.cli.progress.Figures;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.pipeline.job.StoresResource.Store;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace describe}: shows one connector in detail, or the parts of a deployment. */
 public final class DescribeCommand extends RestCommand {
+    private static final int VIEWS_MAX = 3;
 
     public DescribeCommand() {
         super(
@@ -67,6 +73,23 @@ public final class DescribeCommand extends RestCommand {
         ObjectMapper mapper = new ObjectMapper();
         ObjectNode json = mapper.valueToTree(description);
         List<String> lines = new ArrayList<>(text);
+        JsonNode stores =
+                client.find("/deploy/stores?name=" + RestClient.encode(name)).orElse(json.arrayNode());
+        if (!stores.isEmpty()) {
+            json.set("stores", stores);
+            var table = new TextTable("largest stores", "size", "for");
+            for (Store store : RestClient.as(stores, Store[].class)) {
+                String first =
+                        store.outputs().stream().sorted().limit(VIEWS_MAX).collect(Collectors.joining(", "));
+                int more = store.outputs().size() - VIEWS_MAX;
+                table.add(
+                        store.topic(),
+                        Figures.bytes(store.bytes()),
+                        first + (more > 0 ? " and " + more + " more" : ""));
+            }
+            lines.add("");
+            lines.addAll(table.lines());
+        }
         new OperationClient(client).lastVerification(name).ifPresent(last -> {
             json.set("verification", mapper.valueToTree(last));
             lines.add("");

@@ -76,7 +76,9 @@ public final class OperationSubject {
             return new OperationCall(invocation, new OperationClient(client)).run(request);
         }
         try (var data = new RunData(
-                runOptions(invocation, names.get(0)), action == Action.RECOMPUTE && names.size() == 1, new Console(invocation.err(), Boolean.getBoolean("millrace.terminal")))) {
+                runOptions(invocation, names.get(0)),
+                action == Action.RECOMPUTE && names.size() == 1,
+                new Console(invocation.err(), Boolean.getBoolean("millrace.terminal")))) {
             return onRun(
                     invocation,
                     data,

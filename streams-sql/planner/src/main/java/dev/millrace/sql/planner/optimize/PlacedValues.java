@@ -6,7 +6,6 @@ import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 import static dev.millrace.sql.planner.algebra.Expressions.replace;
 import static dev.millrace.sql.planner.algebra.Expressions.without;
-import static dev.millrace.sql.planner.algebra.Expressions.zip;
 
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.Now;
@@ -85,7 +84,8 @@ record PlacedValues(Node node, List<? extends Expression> values) {
         if (input instanceof Node.Project below
                 && (computed.stream().allMatch(Reference.class::isInstance)
                         || below.values().stream().allMatch(Reference.class::isInstance))) {
-            computed = map(computed, value -> value.replacing(read -> below.values().get(read.column())));
+            computed = map(
+                    computed, value -> value.replacing(read -> below.values().get(read.column())));
             input = below.input();
         }
         boolean same = computed.equals(columnsOf(input)) && names.equals(map(input.columns(), Column::name));
