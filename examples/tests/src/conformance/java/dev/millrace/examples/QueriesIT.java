@@ -225,6 +225,14 @@ class QueriesIT {
     @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void recompute_gives_a_deployed_job_of_an_earlier_release_the_plan_of_this_one() throws IOException {
         createShop();
+        // Only the plan tells the order of a file's columns.
+        Files.writeString(folder.resolve("codes.csv"), "code,label\n1,a\n");
+        Files.writeString(
+                folder.resolve("pipeline.yaml"), PIPELINE.replace("jobs:", "  codes: {path: codes.csv}\njobs:"));
+        Files.writeString(
+                folder.resolve("views.sql"),
+                "CREATE VIEW labels AS SELECT label FROM codes; CREATE VIEW whole AS SELECT * FROM codes;",
+                StandardOpenOption.APPEND);
         try (var server = new LocalServer(folder)) {
             String apply = "apply " + folder.resolve("pipeline.yaml");
             server.run(apply);

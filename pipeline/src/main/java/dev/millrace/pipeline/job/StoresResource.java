@@ -30,40 +30,38 @@ public record StoresResource(ConnectWorker worker) {
     /** @param outputs the views or other topics that it feeds */
     public record Store(String topic, long bytes, Set<String> outputs) {}
 
-    /** Returns those of a job or a pipeline; none while the brokers are away. */
+    /** Returns those of a job or a pipeline; none while the brokers are away, or if a job's outline is broken. */
     @GET
     @Needs(HttpRole.LOOK)
     public List<Store> largest(@QueryParam("name") String name) {
-        List<TopicRole> stores = worker.connectors().stream()
-                .filter(job -> job.equals(name)
-                        || job.startsWith(name + "-" + worker.config(job).get(JobConfig.NAME)))
-                .map(worker::config)
-                .filter(config -> config.containsKey(StateSetting.NAME))
-                .flatMap(config -> StateSetting.outlineIn(config).roles().stream())
-                .filter(role ->
-                        role.topic().endsWith("-changelog") && !role.outputs().isEmpty())
-                .toList();
-        Map<String, Long> bytes = stores.isEmpty() ? Map.of() : bytesByTopic();
-        return stores.stream()
-                .map(role -> new Store(role.topic(), bytes.getOrDefault(role.topic(), 0L), role.outputs()))
-                .filter(store -> store.bytes > 0)
-                .sorted(Comparator.comparingLong(Store::bytes).reversed())
-                .limit(STORES_MAX)
-                .toList();
+        try {
+            List<TopicRole> stores = worker.worker().storage().plan().image().connectors().values().stream()
+                    .filter(job -> job.config().containsKey(StateSetting.NAME))
+                    .filter(job -> job.name().equals(name)
+                            || job.name().startsWith(name + "-" + job.config().get(JobConfig.NAME)))
+                    .flatMap(job -> StateSetting.outlineIn(job.config()).roles().stream())
+                    .filter(role -> role.topic().endsWith("-changelog"))
+                    .toList();
+            Map<String, Long> bytes = stores.isEmpty() ? Map.of() : bytesByTopic();
+            return stores.stream()
+                    .map(role -> new Store(role.topic(), bytes.getOrDefault(role.topic(), 0L), role.outputs()))
+                    .filter(store -> store.bytes > 0 && !store.outputs.isEmpty())
+                    .sorted(Comparator.comparingLong(Store::bytes).reversed())
+                    .limit(STORES_MAX)
+                    .toList();
+        } catch (KafkaException | IllegalArgumentException e) {
+            return List.of();
+        }
     }
 
     private Map<String, Long> bytesByTopic() {
-        try {
-            var cluster = new ClusterAdmin(worker.worker().admin(), WAIT);
-            var logs = cluster.client()
-                    .describeLogDirs(cluster.brokers().stream().map(Node::id).toList());
-            return Futures.get(logs.allDescriptions(), "measure the topics", WAIT).values().stream()
-                    .flatMap(folders -> folders.values().stream())
-                    .flatMap(folder -> folder.replicaInfos().entrySet().stream())
-                    .collect(Collectors.toMap(
-                            log -> log.getKey().topic(), log -> log.getValue().size(), Long::sum));
-        } catch (KafkaException e) {
-            return Map.of();
-        }
+        var cluster = new ClusterAdmin(worker.worker().admin(), WAIT);
+        List<Integer> brokers = cluster.brokers().stream().map(Node::id).toList();
+        var logs = cluster.client().describeLogDirs(brokers).allDescriptions();
+        return Futures.get(logs, "measure the topics", WAIT).values().stream()
+                .flatMap(folders -> folders.values().stream())
+                .flatMap(folder -> folder.replicaInfos().entrySet().stream())
+                .collect(Collectors.toMap(
+                        log -> log.getKey().topic(), log -> log.getValue().size(), Long::sum));
     }
 }

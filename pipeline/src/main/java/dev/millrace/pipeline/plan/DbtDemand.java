@@ -21,11 +21,7 @@ final class DbtDemand {
 
     private DbtDemand() {}
 
-    /**
-     * Leaves data tests out. A run can't pass without one that may fail, unless the key {@code outputs} leaves out its model.
-     *
-     * @param skipped the reason for each of them
-     */
+    /** @param skipped the reason for each data test that is left out. A user who omits its model from {@code outputs} has waived it */
     static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped) {
         if (skipped.isEmpty()) {
             return pipeline;

@@ -45,10 +45,8 @@ record MissingTopics(Set<String> existing, Set<String> planned, List<Topics> pos
                     "reads topic " + topic + ", which does not exist and which no part of the pipeline writes"
                             + nearest(topic) + ": correct the name, or declare the topic under topics:");
         }
-        // A check may fail for an empty table.
-        if (part.isJob()
-                && (part.name().equals(Pipeline.CHECKS)
-                        || part.topics().stream().anyMatch(existing::contains))) {
+        boolean mayFailWithoutRows = part.name().equals(Pipeline.CHECKS);
+        if (part.isJob() && (mayFailWithoutRows || part.topics().stream().anyMatch(existing::contains))) {
             return Finding.error(
                     part,
                     "can't start without topic " + topic + ", to which nothing was written: declare it under topics:");

@@ -42,12 +42,4 @@ public abstract class BrokerCommand extends ResultCommand {
     protected static String is(Invocation invocation) {
         return invocation.has("dry-run") ? "would be" : "is";
     }
-
-    /** Returns the names of a command that needs at least one. */
-    protected static List<String> names(Invocation invocation) throws UsageException {
-        if (invocation.arguments().isEmpty()) {
-            throw new UsageException("no NAME given");
-        }
-        return invocation.arguments();
-    }
 }

@@ -2,14 +2,19 @@ package dev.millrace.cli.command;
 
 import dev.millrace.connect.access.Right;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** A command of {@code millrace}. Stateless: one object serves any number of calls. */
 public abstract class Command {
     private final String name;
     private final String arguments;
     private final String description;
+    private ResourceType resource = ResourceType.CLUSTER;
+    private List<AclOperation> operations = List.of();
 
     /**
      * Creates a command with its entry in the help.
@@ -54,7 +59,17 @@ public abstract class Command {
 
     /** Returns the ACLs that this call needs, for the error if the brokers refuse it. Empty if it can't tell. */
     public List<Right> neededRights(Invocation invocation) {
-        return List.of();
+        return operations.stream()
+                .flatMap(operation -> resource == ResourceType.CLUSTER
+                        ? Stream.of(Right.onCluster(operation))
+                        : invocation.onArguments(operation, resource).stream())
+                .toList();
+    }
+
+    /** Declares the ACLs of a command, on the cluster or on each topic or group in its arguments. Constructors only. */
+    protected final void needs(ResourceType type, AclOperation... needed) {
+        resource = type;
+        operations = List.of(needed);
     }
 
     /** Returns an option without a value. */

@@ -1,7 +1,6 @@
 package dev.millrace.cli.command;
 
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.SettingChange;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ public final class ConfigureCommand extends BrokerCommand {
 
     private ConfigureCommand(String noun, ResourceType type) {
         super(noun + "s configure", "NAME", "Changes settings of a " + noun + ", all or none.");
+        needs(type, AclOperation.ALTER_CONFIGS);
         this.noun = noun;
         this.type = type;
     }
@@ -27,11 +27,6 @@ public final class ConfigureCommand extends BrokerCommand {
 
     public static ConfigureCommand ofGroups() {
         return new ConfigureCommand("group", ResourceType.GROUP);
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.ALTER_CONFIGS, type);
     }
 
     @Override

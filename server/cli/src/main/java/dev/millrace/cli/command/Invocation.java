@@ -163,6 +163,14 @@ public final class Invocation {
         return List.copyOf(line.getArgList());
     }
 
+    /** Returns all arguments, of which help shows the first under this name. */
+    public List<String> requiredArguments(String name) throws UsageException {
+        if (arguments().isEmpty() || arguments().getFirst().isEmpty()) {
+            throw new UsageException("no " + name + " given");
+        }
+        return arguments();
+    }
+
     /** Returns the only argument, which help shows under this name. */
     public String requiredArgument(String name) throws UsageException {
         return argument()

@@ -6,13 +6,12 @@ import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.access.Right;
 import java.io.IOException;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace cluster rebalance}: spreads the replicas over the brokers. */
 public final class ClusterRebalanceCommand extends ClusterCommand {
@@ -21,11 +20,7 @@ public final class ClusterRebalanceCommand extends ClusterCommand {
         super(
                 "cluster rebalance",
                 "Spreads the replicas and leaders of all topics evenly over the racks and brokers, and waits for the moves.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return List.of(Right.onCluster(AclOperation.ALTER), Right.onCluster(AclOperation.ALTER_CONFIGS));
+        needs(ResourceType.CLUSTER, AclOperation.ALTER, AclOperation.ALTER_CONFIGS);
     }
 
     @Override

@@ -5,12 +5,11 @@ import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.access.Right;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace cluster remove}: takes a stopped node out of a cluster. */
 public final class ClusterRemoveCommand extends ClusterCommand {
@@ -19,11 +18,7 @@ public final class ClusterRemoveCommand extends ClusterCommand {
         super(
                 "cluster remove",
                 "Takes a stopped node without replicas out of the cluster, as a broker and as a voter.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return List.of(Right.onCluster(AclOperation.ALTER), Right.onCluster(AclOperation.ALTER_CONFIGS));
+        needs(ResourceType.CLUSTER, AclOperation.ALTER, AclOperation.ALTER_CONFIGS);
     }
 
     @Override

@@ -4,12 +4,11 @@ import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.cluster.StatusReport;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.access.Right;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace cluster status}: shows the state of a cluster. */
 public final class ClusterStatusCommand extends ClusterCommand {
@@ -18,11 +17,7 @@ public final class ClusterStatusCommand extends ClusterCommand {
         super(
                 "cluster status",
                 "Shows the nodes of a cluster, its active controller, and the state of its partitions.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return List.of(Right.onCluster(AclOperation.DESCRIBE), Right.onCluster(AclOperation.DESCRIBE_CONFIGS));
+        needs(ResourceType.CLUSTER, AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -30,10 +30,7 @@ public final class DlqDiscardCommand extends RestCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException {
-        List<String> arguments = invocation.arguments();
-        if (arguments.isEmpty() || arguments.get(0).isEmpty()) {
-            throw new UsageException("no CONNECTOR given");
-        }
+        List<String> arguments = invocation.requiredArguments("CONNECTOR");
         client.requireMillrace(name());
         boolean dryRun = invocation.has("dry-run");
         if (arguments.size() == 1 && !dryRun && !invocation.has("yes")) {

@@ -30,10 +30,7 @@ public final class DlqReplayCommand extends RestCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException {
-        List<String> arguments = invocation.arguments();
-        if (arguments.isEmpty() || arguments.get(0).isEmpty()) {
-            throw new UsageException("no CONNECTOR given");
-        }
+        List<String> arguments = invocation.requiredArguments("CONNECTOR");
         Map<String, Object> selection = new HashMap<>(Map.of("ids", arguments.subList(1, arguments.size())));
         invocation.number("limit", 1).ifPresent(limit -> selection.put("limit", limit));
         client.requireMillrace(name());

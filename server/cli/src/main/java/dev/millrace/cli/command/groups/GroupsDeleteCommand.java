@@ -7,7 +7,6 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Cells;
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.groups.GroupSummary;
 import java.util.List;
 import org.apache.commons.cli.Options;
@@ -19,11 +18,7 @@ public final class GroupsDeleteCommand extends BrokerCommand {
 
     public GroupsDeleteCommand() {
         super("groups delete", "NAME...", "Deletes groups without members, with their offsets.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.DELETE, ResourceType.GROUP);
+        needs(ResourceType.GROUP, AclOperation.DELETE);
     }
 
     @Override
@@ -33,7 +28,7 @@ public final class GroupsDeleteCommand extends BrokerCommand {
 
     @Override
     protected Result run(Invocation invocation, Survey cluster) throws UsageException {
-        List<String> names = names(invocation);
+        List<String> names = invocation.requiredArguments("NAME");
         List<GroupSummary> deleted =
                 cluster.groupChanges(invocation.has("dry-run")).delete(names);
         return changed(

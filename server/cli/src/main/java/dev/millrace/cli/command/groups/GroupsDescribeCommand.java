@@ -6,9 +6,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.groups.GroupDetails;
-import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -17,11 +15,7 @@ public final class GroupsDescribeCommand extends BrokerCommand {
 
     public GroupsDescribeCommand() {
         super("groups describe", "NAME", "Shows a group's members, and its offset and lag in each partition.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.DESCRIBE, ResourceType.GROUP);
+        needs(ResourceType.GROUP, AclOperation.DESCRIBE);
     }
 
     @Override

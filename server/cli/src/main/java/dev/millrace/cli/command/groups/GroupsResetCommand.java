@@ -7,7 +7,6 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.groups.OffsetMove;
 import dev.millrace.operations.cluster.groups.Place;
 import java.util.List;
@@ -25,11 +24,7 @@ public final class GroupsResetCommand extends BrokerCommand {
                 "groups reset",
                 "NAME",
                 "Moves the offsets of a group without members, and shows how much it replays or skips.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.READ, ResourceType.GROUP);
+        needs(ResourceType.GROUP, AclOperation.READ);
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.Setting;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
@@ -17,11 +16,7 @@ public final class GroupsSettingsCommand extends BrokerCommand {
 
     public GroupsSettingsCommand() {
         super("groups settings", "NAME", "Lists the settings of a group, the changed ones first.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP);
+        needs(ResourceType.GROUP, AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -2,13 +2,11 @@ package dev.millrace.cli.command.records;
 
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.records.format.Codecs;
 import dev.millrace.operations.records.format.RecordDecoder;
 import dev.millrace.operations.records.read.RecordFilter;
 import dev.millrace.operations.records.read.Scan;
 import dev.millrace.operations.records.read.Start;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.commons.cli.OptionGroup;
@@ -28,11 +26,7 @@ public final class TailCommand extends Command {
                 "tail",
                 "TOPIC",
                 "Prints the last records of a topic, follows it, or searches it. Decodes Avro, Protobuf, JSON, text and numbers.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.READ, ResourceType.TOPIC);
+        needs(ResourceType.TOPIC, AclOperation.READ);
     }
 
     @Override

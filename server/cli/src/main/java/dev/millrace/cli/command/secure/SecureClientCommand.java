@@ -6,7 +6,6 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.secure.SecureFolder;
 import java.io.IOException;
 import java.util.List;
-import org.apache.commons.cli.Options;
 
 /** {@code millrace secure client}: makes a client's certificate. */
 public final class SecureClientCommand extends SecureCommand {
@@ -16,11 +15,6 @@ public final class SecureClientCommand extends SecureCommand {
                 "secure client",
                 "USER",
                 "Makes a certificate with which a client logs in as this user, without a password.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options().addOption(daysOption());
     }
 
     @Override

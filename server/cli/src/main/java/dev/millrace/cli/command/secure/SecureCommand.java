@@ -29,6 +29,11 @@ abstract class SecureCommand extends ResultCommand {
     abstract Result run(Invocation invocation, SecureFolder folder) throws UsageException, IOException;
 
     @Override
+    protected Options ownOptions() {
+        return new Options().addOption(daysOption());
+    }
+
+    @Override
     public final Options options() {
         return super.options()
                 .addOption(

@@ -11,7 +11,6 @@ import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.commons.cli.Options;
 
 /** {@code millrace secure node}: makes the folder of a further node. */
 public final class SecureNodeCommand extends SecureCommand {
@@ -21,11 +20,6 @@ public final class SecureNodeCommand extends SecureCommand {
                 "secure node",
                 "HOST,...",
                 "Makes the certificate and the settings of a further broker, after those of the first node.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options().addOption(daysOption());
     }
 
     @Override

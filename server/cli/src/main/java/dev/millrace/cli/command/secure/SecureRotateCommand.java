@@ -6,7 +6,6 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.secure.Certificates;
 import dev.millrace.cli.secure.SecureFolder;
 import java.io.IOException;
-import org.apache.commons.cli.Options;
 
 /** {@code millrace secure rotate}: replaces the certificate authority. */
 public final class SecureRotateCommand extends SecureCommand {
@@ -16,11 +15,6 @@ public final class SecureRotateCommand extends SecureCommand {
                 "secure rotate",
                 "trust|issue|retire",
                 "Replaces the authority in three steps: trust a new one too, issue all certificates with it, retire the old one.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options().addOption(daysOption());
     }
 
     @Override

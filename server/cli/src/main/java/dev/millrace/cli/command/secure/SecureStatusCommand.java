@@ -8,12 +8,18 @@ import dev.millrace.cli.secure.SecureFolder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.cli.Options;
 
 /** {@code millrace secure status}: lists the certificates of a folder. */
 public final class SecureStatusCommand extends SecureCommand {
 
     public SecureStatusCommand() {
         super("secure status", "", "Lists the certificates in the folder, and when they expire.");
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options();
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Cells;
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.topics.TopicChanges;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +19,7 @@ public final class TopicsCreateCommand extends BrokerCommand {
 
     public TopicsCreateCommand() {
         super("topics create", "NAME", "Creates a topic.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.CREATE, ResourceType.TOPIC);
+        needs(ResourceType.TOPIC, AclOperation.CREATE);
     }
 
     @Override

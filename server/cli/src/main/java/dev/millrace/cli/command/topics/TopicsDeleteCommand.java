@@ -43,7 +43,7 @@ public final class TopicsDeleteCommand extends BrokerCommand {
     @Override
     protected Result run(Invocation invocation, Survey cluster) throws UsageException {
         boolean dryRun = invocation.has("dry-run");
-        List<String> names = names(invocation);
+        List<String> names = invocation.requiredArguments("NAME");
         var topics = TopicPatterns.resolve(cluster.client(), names);
         if (!dryRun && !names.containsAll(topics.selected())) {
             Prompts.confirm(

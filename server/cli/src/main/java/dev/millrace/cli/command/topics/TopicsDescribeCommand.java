@@ -8,7 +8,6 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.Setting;
 import dev.millrace.operations.cluster.groups.GroupSummary;
 import dev.millrace.operations.cluster.topics.PartitionState;
@@ -28,13 +27,7 @@ public final class TopicsDescribeCommand extends BrokerCommand {
                 "topics describe",
                 "NAME",
                 "Shows a topic's partitions, its changed settings, and its groups with their lag.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return Stream.of(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
-                .flatMap(operation -> invocation.onArguments(operation, ResourceType.TOPIC).stream())
-                .toList();
+        needs(ResourceType.TOPIC, AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

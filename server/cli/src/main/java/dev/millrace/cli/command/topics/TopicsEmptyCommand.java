@@ -7,7 +7,6 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.topics.TopicChanges;
 import java.util.List;
 import org.apache.commons.cli.Options;
@@ -22,11 +21,7 @@ public final class TopicsEmptyCommand extends BrokerCommand {
                 "topics empty",
                 "NAME",
                 "Deletes all records of a topic for good. Its settings stay, and its offsets continue.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.DELETE, ResourceType.TOPIC);
+        needs(ResourceType.TOPIC, AclOperation.DELETE);
     }
 
     @Override

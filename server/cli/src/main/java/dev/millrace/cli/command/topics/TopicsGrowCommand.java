@@ -7,7 +7,6 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Cells;
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.topics.TopicChanges;
 import java.util.List;
 import org.apache.commons.cli.Options;
@@ -22,11 +21,7 @@ public final class TopicsGrowCommand extends BrokerCommand {
                 "topics grow",
                 "NAME",
                 "Adds partitions to a topic. A key's new records may then go to another partition than its old ones.");
-    }
-
-    @Override
-    public List<Right> neededRights(Invocation invocation) {
-        return invocation.onArguments(AclOperation.ALTER, ResourceType.TOPIC);
+        needs(ResourceType.TOPIC, AclOperation.ALTER);
     }
 
     @Override
