@@ -20,6 +20,7 @@ import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.pipeline.sql.ChecksQuery;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.rows.contract.problem.Text;
+import dev.millrace.sql.plan.LongSettings;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import java.io.IOException;
@@ -135,7 +136,8 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         }
         Optional.ofNullable(pipeline.jobs().get(name))
                 .map(Pipeline.Job::sql)
-                .ifPresent(sql -> complete.put(SqlJob.TEXT_SETTING, sql.text().strip()));
+                .ifPresent(sql -> complete.put(
+                        SqlJob.TEXT_SETTING, LongSettings.pack(sql.text().strip())));
         complete.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.records()));
         return new DeclaredConnector(
                 config.connector(),

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.sql;
 
+import dev.millrace.sql.plan.LongSettings;
 import dev.millrace.sql.plan.QueryPlan;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public record StoredQuery(String text, String json) {
         String json = config.get(SqlJob.PLAN_SETTING);
         return text == null || json == null || SqlJob.tablesIn(json).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StoredQuery(text, json));
+                : Optional.of(new StoredQuery(LongSettings.unpack(text), json));
     }
 
     /** Returns the names of the views that have a topic. The text may have further views. */

@@ -14,6 +14,7 @@ import dev.millrace.pipeline.declaration.PipelineText;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
+import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.ViewInputs;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
@@ -134,6 +135,18 @@ class DbtPlansTest {
 
             assertThatThrownBy(DbtPlansTest.this::plan)
                     .hasMessageContaining("model other: no source has the table 'shop.legacy.orders'");
+        }
+
+        @Test
+        void fit_into_the_config_of_their_job_with_a_megabyte_of_sql() throws IOException {
+            for (int i = 0; i < 10; i++) {
+                node("model", "copy_" + i, "-- A comment.\n".repeat(8_000) + "TABLE " + ORDERS, "orders");
+            }
+
+            Map<String, String> config = plan().configs().get("shop-models");
+
+            assertThat(config.toString()).hasSizeLessThan(100_000);
+            assertThat(StoredQuery.in(config).orElseThrow().text()).hasSizeGreaterThan(1_000_000);
         }
 
         @Test

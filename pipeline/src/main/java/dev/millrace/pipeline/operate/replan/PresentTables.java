@@ -5,7 +5,6 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
-import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.rows.contract.end.SourceEnd;
@@ -93,8 +92,9 @@ public final class PresentTables {
 
     /** The origin of a view is its relation in dbt. */
     private static List<DescribedTopic> resultsOf(Map<String, String> job) {
-        Map<String, String> relations = SqlFile.relationsIn(job.getOrDefault(SqlJob.TEXT_SETTING, ""));
-        return StoredQuery.in(job).stream()
+        Optional<StoredQuery> stored = StoredQuery.in(job);
+        var relations = SqlFile.relationsIn(stored.map(StoredQuery::text).orElse(""));
+        return stored.stream()
                 .flatMap(query -> PlanJson.read(query.json()).views().stream())
                 .map(view -> DescribedTopic.of(view.result())
                         .from(relations.get(view.result().name())))

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /** Splits a text by PostgreSQL's rules, and reads the words in order. Names without quotes are in lower case. */
 final class Words {
-    static final int CHARACTERS_MAX = 500_000;
+    static final int CHARACTERS_MAX = 2_000_000;
     private static final int STATEMENT_WORDS_MAX = 30_000;
 
     /** The words on each side of a mistake that may name its cause. */
