@@ -5,10 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.PlanJson;
+import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.translate.QueryPlans;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +132,7 @@ class QueriesIT {
             for (String name : List.of("shop", "shop-views")) {
                 await().untilAsserted(() -> assertThat(server.run("describe " + name))
                         .containsPattern(
-                                "largest stores +size +for\n( +shop-views-\\S+-changelog +[\\d.]+ k?B +\\w.*\n){5}(?! +shop-views-)")
+                                "largest stores +size +for\n[ -]+\n( +shop-views-\\S+-changelog +[\\d.]+ k?B +\\w.*\n){5}(?! +shop-views-)")
                         .containsPattern("-table-\\d-changelog .* amounts, totals\n"));
             }
             assertThat(server.run("describe shop-report")).doesNotContain("largest stores");
@@ -239,7 +245,7 @@ class QueriesIT {
             Map<String, String> config = new HashMap<>(server.connectWorker().config("shop-views"));
             String plan = config.get(SqlJob.PLAN_SETTING);
             config.put("name", "shop-views");
-            config.put(SqlJob.PLAN_SETTING, ofEarlierRelease(plan));
+            config.put(SqlJob.PLAN_SETTING, SqlJob.json(withOwnScans(PlanJson.read(plan))));
             Path earlier = Files.writeString(
                     folder.resolve("earlier.json"),
                     new ObjectMapper().writeValueAsString(Map.of("name", "shop-views", "config", config)));
@@ -267,6 +273,19 @@ class QueriesIT {
 
         assertThat(kept).content().containsPattern(REVISION);
         assertTargetEqualsTheDatabasesAnswer();
+    }
+
+    /** Returns a plan of the first revision, in which each view of the file has a scan of its own. */
+    private static QueryPlan withOwnScans(QueryPlan plan) {
+        List<QueryPlan.View> views = new ArrayList<>();
+        for (QueryPlan.View view : plan.views()) {
+            Table read = QueryPlans.tablesOf(view.root()).getFirst();
+            Node root = read.topic().equals("codes")
+                    ? new Node.Scan(read.withColumns(view.result().columns()))
+                    : view.root();
+            views.add(new QueryPlan.View(view.result(), root));
+        }
+        return new QueryPlan(views, null, 1, 0, null);
     }
 
     private static String ofEarlierRelease(String plan) {
@@ -406,15 +425,17 @@ class QueriesIT {
 
     @Test
     void a_run_loads_the_models_and_fails_if_it_skips_a_test_with_the_severity_error() throws IOException {
-        Path manifest = terminal.resolve("examples/dbt-project/target/manifest.json");
-        Files.writeString(
-                manifest,
-                Files.readString(manifest).replace("\"warn\"", "\"error\"").replace("amount = 0", "odd(id)"));
+        Path example = terminal.resolve("examples/dbt-project");
+        for (String name :
+                List.of("pipeline.yaml", "orders.csv", "customers.csv", "seeds/regions.csv", "target/manifest.json")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            String text = Files.readString(example.resolve(name));
+            Files.writeString(
+                    folder.resolve(name), text.replace("\"warn\"", "\"error\"").replace("amount = 0", "odd(id)"));
+        }
 
-        assertThat(terminal.run(1, "bin/millrace run examples/dbt-project"))
-                .contains(Readme.of(terminal.resolve("examples/dbt-project"))
-                        .outputs()
-                        .get(1))
+        assertThat(terminal.run(1, "bin/millrace run pipeline.yaml"))
+                .contains(Readme.of(example).outputs().getFirst())
                 .containsOnlyOnce("free_orders")
                 .contains("millrace: skipped tests have the severity error");
     }

@@ -16,13 +16,14 @@ import java.util.TreeMap;
 
 /** Narrows the dbt projects of a pipeline down to the parts that can be planned, and that are read. */
 final class DbtDemand {
-    private static final String NOT_RUN =
-            "skipped tests have the severity error, so a run ends with status 1: remove the cause, or give them the severity warn in dbt";
 
     private DbtDemand() {}
 
-    /** @param skipped the reason for each data test that is left out. A user who omits its model from {@code outputs} has waived it */
-    static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped) {
+    /**
+     * @param skipped the reason for each data test that is left out
+     * @param fails whether a run can't pass without them
+     */
+    static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped, boolean fails) {
         if (skipped.isEmpty()) {
             return pipeline;
         }
@@ -37,11 +38,10 @@ final class DbtDemand {
         List<Diagnostic> warnings = new ArrayList<>(pipeline.warnings());
         byReason.forEach(
                 (reason, tests) -> warnings.add(Diagnostic.warning("", "skips dbt's tests " + tests + ": " + reason)));
-        if (pipeline.checks().entrySet().stream()
-                .filter(check -> !check.getValue().options().onlyWarns())
-                .map(check -> skipped.get(check.getKey()))
-                .anyMatch(reason -> reason != null && !reason.contains(Outputs.NO_TOPIC))) {
-            warnings.add(Diagnostic.warning("", Code.UNVERIFIED.of(NOT_RUN)));
+        if (fails) {
+            var notRun = Code.UNVERIFIED.of(
+                    "skipped tests have the severity error, so a run ends with status 1: remove the cause, or give them the severity warn in dbt");
+            warnings.add(Diagnostic.warning("", notRun));
         }
         return pipeline.with(jobs, pipeline.shortForm().sources(), warnings);
     }

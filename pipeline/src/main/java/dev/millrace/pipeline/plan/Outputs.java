@@ -19,7 +19,6 @@ import java.util.regex.PatternSyntaxException;
 
 /** Decides which views get a topic, and refuses the readers of the others. */
 final class Outputs {
-    static final String NO_TOPIC = " has no topic: add it to outputs of job ";
 
     /** A name or pattern by which a sink or a job in Java reads topics. */
     private record Reader(Place place, Pattern topics) {}
@@ -101,7 +100,8 @@ final class Outputs {
 
     /** Returns the message for a reader of one of those. */
     String refusal(String view) {
-        return "the view " + view + NO_TOPIC + Objects.requireNonNull(hidden.get(view));
+        return "the view " + view + " has no topic: add it to outputs of job "
+                + Objects.requireNonNull(hidden.get(view));
     }
 
     /**

@@ -61,6 +61,9 @@ final class SqlPlans {
     /** The reason for each data test of dbt that can't be planned. */
     private final Map<String, String> skippedTests = new TreeMap<>();
 
+    /** Whether one of them has the severity error. Those of a model outside {@code outputs} are skipped on purpose. */
+    private boolean lacksTest;
+
     /** By the name of a refused job, and by those of its views. A reader fails with the same lines, which are shown once. */
     private final Map<String, PipelineException> refusals = new LinkedHashMap<>();
 
@@ -85,7 +88,7 @@ final class SqlPlans {
         var plans = new SqlPlans(pipeline, inputs, new Outputs(pipeline, javaJobs));
         plans.planAll();
         Pipeline settled = DbtDemand.withOutputs(
-                DbtDemand.withoutTests(pipeline, plans.skippedTests), plans.outputs, plans.readTopics);
+                DbtDemand.withoutTests(pipeline, plans.skippedTests, plans.lacksTest), plans.outputs, plans.readTopics);
         return settled.jobs().equals(pipeline.jobs()) ? plans : of(settled, inputs, javaJobs);
     }
 
@@ -226,6 +229,7 @@ final class SqlPlans {
         section.checks().forEach((name, sql) -> {
             Place place = pipeline.places().place(Pipeline.CHECKS, name);
             try {
+                catalog.lastName = "";
                 if (sql.text().isBlank() && !place.exists()) {
                     throw new SqlException("they are not compiled: run dbt compile without --select");
                 }
@@ -240,6 +244,7 @@ final class SqlPlans {
                     refused.add(refusal(e, sql, place, catalog));
                 } else {
                     skippedTests.put(name, String.valueOf(e.getMessage()));
+                    lacksTest |= !sql.options().onlyWarns() && !outputs.hidden().contains(catalog.lastName);
                 }
             } catch (PipelineException ofInput) {
                 refused.add(ofInput);
@@ -309,6 +314,7 @@ final class SqlPlans {
         private final Map<String, String> topics = inputs.topicsByName();
 
         private @Nullable Map<String, String> origins;
+        private String lastName = "";
 
         JobCatalog(QueryCode code, Map<String, String> config, List<Table> before) {
             this.code = code;
@@ -357,6 +363,7 @@ final class SqlPlans {
 
         @Override
         public Table table(String name) {
+            lastName = name;
             return described.computeIfAbsent(name, this::describe);
         }
 
