@@ -3,7 +3,6 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.PlanJson;
@@ -240,17 +239,12 @@ class QueriesIT {
                 "CREATE VIEW labels AS SELECT label FROM codes; CREATE VIEW whole AS SELECT * FROM codes;",
                 StandardOpenOption.APPEND);
         try (var server = new LocalServer(folder)) {
-            String apply = "apply " + folder.resolve("pipeline.yaml");
-            server.run(apply);
+            server.run("apply " + folder.resolve("pipeline.yaml"));
             Map<String, String> config = new HashMap<>(server.connectWorker().config("shop-views"));
             String plan = config.get(SqlJob.PLAN_SETTING);
             config.put("name", "shop-views");
             config.put(SqlJob.PLAN_SETTING, SqlJob.json(withOwnScans(PlanJson.read(plan))));
-            Path earlier = Files.writeString(
-                    folder.resolve("earlier.json"),
-                    new ObjectMapper().writeValueAsString(Map.of("name", "shop-views", "config", config)));
-            server.run("apply " + earlier + " --deployment shop --recompute --yes");
-            server.run(apply);
+            server.connectWorker().put("shop-views", config);
             assertThat(server.connectWorker().config("shop-views")).doesNotContainEntry(SqlJob.PLAN_SETTING, plan);
 
             server.run("recompute shop-views --yes");

@@ -19,10 +19,7 @@ final class DbtDemand {
 
     private DbtDemand() {}
 
-    /**
-     * @param skipped the reason for each data test that is left out
-     * @param fails whether a run can't pass without them
-     */
+    /** Leaves out some data tests, each for its reason, and warns if a run then {@code fails}. */
     static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped, boolean fails) {
         if (skipped.isEmpty()) {
             return pipeline;

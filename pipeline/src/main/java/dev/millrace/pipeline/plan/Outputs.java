@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -100,8 +99,7 @@ final class Outputs {
 
     /** Returns the message for a reader of one of those. */
     String refusal(String view) {
-        return "the view " + view + " has no topic: add it to outputs of job "
-                + Objects.requireNonNull(hidden.get(view));
+        return "the view " + view + " has no topic: add it to outputs of job " + hidden.get(view);
     }
 
     /**

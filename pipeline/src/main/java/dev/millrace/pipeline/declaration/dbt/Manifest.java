@@ -88,7 +88,8 @@ final class Manifest {
     /** Returns the computed nodes of a type, each after those that it depends on. The SQL of its readers contains an ephemeral model. */
     List<Node> nodes(String type) {
         return kept.stream()
-                .filter(node -> node.is(type) && !node.isEphemeral())
+                .filter(node ->
+                        node.is(type) && !node.config("materialized").asText().equals("ephemeral"))
                 .toList();
     }
 

@@ -28,10 +28,6 @@ record Node(JsonNode json) {
         return get("resource_type").equals(type);
     }
 
-    boolean isEphemeral() {
-        return config("materialized").asText().equals("ephemeral");
-    }
-
     boolean hasHooks() {
         return !config("pre-hook").isEmpty()
                 || !config("post-hook").isEmpty()
