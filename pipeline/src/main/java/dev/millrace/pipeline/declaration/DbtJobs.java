@@ -13,14 +13,14 @@ import java.util.function.Function;
 
 /** Reads the jobs with {@code dbt}, and collects the sources, checks and warnings that their projects add to the pipeline. */
 final class DbtJobs {
-    private static final String SEED_LAYOUT = "dbt-seed";
+    private static final String SEED_LAYOUT = "internal/dbt-seed";
 
     private final String pipeline;
     private final Layouts layouts;
     private final boolean follows;
-    private final List<Endpoint> seeds = new ArrayList<>();
+    final List<Endpoint> seeds = new ArrayList<>();
     private final List<Map.Entry<String, Sql>> tests = new ArrayList<>();
-    private final List<Diagnostic> warnings = new ArrayList<>();
+    final List<Diagnostic> warnings = new ArrayList<>();
 
     /** @param sources those in the file. Seeds are followed if one of them is, so they never decide whether a run ends */
     DbtJobs(String pipeline, Layouts layouts, List<Endpoint> sources) {
@@ -39,12 +39,14 @@ final class DbtJobs {
         Path folder = place.places().file().resolveSibling(manifest).resolveSibling(".");
         project.seeds().forEach(seed -> seeds.add(sourceOf(seed, Path.of(manifest), place)));
         for (DataTest test : project.tests()) {
-            tests.add(Map.entry(test.name(), Sql.of(test, folder)));
+            var options = Sql.Options.ofCheck(test.onlyWarns());
+            tests.add(Map.entry(
+                    test.name(), new Sql(test.sql(), folder.resolve(test.file()), 1, true, options, Map.of())));
         }
         for (String line : project.warnings()) {
             warnings.add(Diagnostic.warning(pipeline + "-" + job.name(), Text.of(place.key(), ": " + line)));
         }
-        return Sql.of(job, project, folder, parallelism);
+        return new Sql(project.text(), folder, 1, true, Sql.Options.of(job, parallelism), Map.of());
     }
 
     private Endpoint sourceOf(DbtProject.SeedFile seed, Path manifest, Place place) {
@@ -60,10 +62,6 @@ final class DbtJobs {
                 layouts.read(SEED_LAYOUT, place, Map.of("delimiter", Integer.toString(seed.delimiter()))));
     }
 
-    List<Endpoint> seeds() {
-        return seeds;
-    }
-
     /** Adds the data tests to the checks. A name that is taken gets a number. */
     void addTests(Map<String, Sql> checks) {
         for (Map.Entry<String, Sql> test : tests) {
@@ -72,9 +70,5 @@ final class DbtJobs {
                 name = test.getKey() + "_" + number;
             }
         }
-    }
-
-    List<Diagnostic> warnings() {
-        return List.copyOf(warnings);
     }
 }

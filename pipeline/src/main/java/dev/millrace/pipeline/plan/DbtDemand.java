@@ -5,6 +5,7 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.SqlFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,8 +19,8 @@ final class DbtDemand {
 
     private DbtDemand() {}
 
-    /** @param skipped the reason for each data test that is left out */
-    static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped) {
+    /** Leaves out some data tests, each for its reason, and warns if a run then {@code fails}. */
+    static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped, boolean fails) {
         if (skipped.isEmpty()) {
             return pipeline;
         }
@@ -34,6 +35,11 @@ final class DbtDemand {
         List<Diagnostic> warnings = new ArrayList<>(pipeline.warnings());
         byReason.forEach(
                 (reason, tests) -> warnings.add(Diagnostic.warning("", "skips dbt's tests " + tests + ": " + reason)));
+        if (fails) {
+            var notRun = Code.UNVERIFIED.of(
+                    "skipped tests have the severity error, so a run ends with status 1: remove the cause, or give them the severity warn in dbt");
+            warnings.add(Diagnostic.warning("", notRun));
+        }
         return pipeline.with(jobs, pipeline.shortForm().sources(), warnings);
     }
 

@@ -14,6 +14,7 @@ import dev.millrace.pipeline.declaration.PipelineText;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
+import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.ViewInputs;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
@@ -137,6 +138,18 @@ class DbtPlansTest {
         }
 
         @Test
+        void fit_into_the_config_of_their_job_with_a_megabyte_of_sql() throws IOException {
+            for (int i = 0; i < 10; i++) {
+                node("model", "copy_" + i, "-- A comment.\n".repeat(8_000) + "TABLE " + ORDERS, "orders");
+            }
+
+            Map<String, String> config = plan().configs().get("shop-models");
+
+            assertThat(config.toString()).hasSizeLessThan(100_000);
+            assertThat(StoredQuery.in(config).orElseThrow().text()).hasSizeGreaterThan(1_000_000);
+        }
+
+        @Test
         void with_one_alias_get_their_schemas() throws IOException {
             placed(node("model", "archived", "TABLE " + ORDERS, "orders"), "archive", "orders");
 
@@ -192,6 +205,7 @@ class DbtPlansTest {
 
             assertThat(plan.jobs()).containsOnlyKeys("models");
             assertThat(warningsOf(plan)).singleElement().asString().contains("none", "add it to outputs");
+            assertThat(plan.doubts()).isEmpty();
         }
     }
 
@@ -219,8 +233,8 @@ class DbtPlansTest {
                         "Python models: forecast",
                         "disabled nodes: former",
                         "hooks: vacuum",
+                        "models that are not compiled (run dbt compile without --select): unselected",
                         "models that depend on skipped nodes: inlined, versions",
-                        "nodes that are not compiled (run dbt compile without --select): unselected",
                         "snapshots: history",
                         "tests that depend on skipped nodes: has_versions",
                         "the hooks of: orders",
@@ -258,6 +272,14 @@ class DbtPlansTest {
         }
 
         @Test
+        void only_warn_like_a_check_with_that_key() throws IOException {
+            Plan plan = plan("checks: {mild: {sql: TABLE orders, warn: true}, strict: {sql: TABLE orders}}");
+
+            assertThat(inputsOf("checks", plan)).containsOnlyKeys("check mild", "check strict");
+            assertThat(plan.configs().get("shop-checks")).containsEntry("job.settings.warning.checks", "mild");
+        }
+
+        @Test
         void get_a_number_if_their_name_is_taken() throws IOException {
             node("test", "none", "TABLE " + ORDERS);
 
@@ -273,7 +295,24 @@ class DbtPlansTest {
             Plan plan = plan();
 
             assertThat(inputsOf("checks", plan)).containsOnlyKeys("check fine");
-            assertThat(warningsOf(plan)).singleElement().asString().contains("tests odd: ", "unheard_of");
+            assertThat(plan.doubts()).singleElement().asString().contains("severity error", "status 1");
+            assertThat(warningsOf(plan)).hasSize(2).first().asString().contains("tests odd: ", "unheard_of");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"error, 1", "warn, 0"})
+        void that_are_not_compiled_keep_a_run_from_passing_unless_they_only_warn(String severity, int doubts)
+                throws IOException {
+            node("test", "unique", "", "orders")
+                    .putObject("config")
+                    .put("severity", severity)
+                    .put("error_if", "> 9");
+
+            Plan plan = plan();
+
+            assertThat(plan.jobs()).containsOnlyKeys("models");
+            assertThat(warningsOf(plan).getFirst()).contains("tests unique: ", "run dbt compile");
+            assertThat(plan.doubts()).hasSize(doubts);
         }
     }
 

@@ -5,10 +5,10 @@ import dev.millrace.connector.elasticsearch.sink.SinkSettings;
 import dev.millrace.connector.elasticsearch.sink.VersionBase;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.verify.IndexTarget;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.contract.TableSink;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -16,17 +16,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as documents of Elasticsearch indexes or data streams. */
-public class ElasticsearchSinkConnector extends SinkConnector implements TableSink {
+public class ElasticsearchSinkConnector extends CheckedSink implements TableSink {
 
     private final Translation translation;
-    private Map<String, String> properties = Map.of();
 
     public ElasticsearchSinkConnector() {
         this(Translation.none(SinkSettings.DEFINITION));
@@ -53,25 +50,12 @@ public class ElasticsearchSinkConnector extends SinkConnector implements TableSi
         return translation.validate(settings, ElasticsearchSinkConfig::new);
     }
 
-    /**
-     * Checks the settings.
-     *
-     * @throws ConfigException in one line, when one is wrong
-     */
     @Override
-    public void start(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         Map<String, String> own = translation.applyAndWarn(settings);
         new ElasticsearchSinkConfig(own);
-        properties = Map.copyOf(own);
+        return own;
     }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
-
-    @Override
-    public void stop() {}
 
     @Override
     public SinkTarget openTarget(Map<String, String> settings) {

@@ -4,6 +4,7 @@ import dev.millrace.connector.iceberg.config.PartitionTerm;
 import dev.millrace.connector.iceberg.config.SinkConfig;
 import dev.millrace.connector.iceberg.config.SinkSettings;
 import dev.millrace.connector.iceberg.sink.IcebergTarget;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.history.HistoryTarget;
@@ -24,14 +25,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Appends events to Iceberg tables, and keeps mirrors and views there, exactly once. */
-public final class IcebergSinkConnector extends SinkConnector implements TableSink, TableConsumer {
-
-    private Map<String, String> properties = Map.of();
+public final class IcebergSinkConnector extends CheckedSink implements TableSink, TableConsumer {
 
     @Override
     public ConfigDef config() {
@@ -68,8 +66,8 @@ public final class IcebergSinkConnector extends SinkConnector implements TableSi
     }
 
     @Override
-    public void start(Map<String, String> settings) {
-        properties = withLibraries(settings).given();
+    protected Map<String, String> checked(Map<String, String> settings) {
+        return withLibraries(settings).given();
     }
 
     @Override
@@ -80,11 +78,8 @@ public final class IcebergSinkConnector extends SinkConnector implements TableSi
     /** A table takes one commit at a time, and each needs the keys of all rows. So there is one task. */
     @Override
     public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return List.of(properties);
+        return super.taskConfigs(1);
     }
-
-    @Override
-    public void stop() {}
 
     /** Moves the offsets in the tables, too. */
     @Override

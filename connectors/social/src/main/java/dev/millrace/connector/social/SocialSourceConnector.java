@@ -7,22 +7,17 @@ import dev.millrace.connector.social.source.SystemTime;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Json;
 import dev.millrace.connector.social.source.http.ApiClient;
-import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.OneTaskSource;
 import dev.millrace.rows.contract.Table;
-import dev.millrace.rows.contract.TableSource;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
-import org.apache.kafka.connect.source.SourceConnector;
 
 /** Reads new posts from Bluesky, Mastodon or X. A feed is one connection, so there is one task. */
-public final class SocialSourceConnector extends SourceConnector implements TableSource {
-
-    private Map<String, String> settings = Map.of();
+public final class SocialSourceConnector extends OneTaskSource {
 
     @Override
     public Class<? extends Task> taskClass() {
@@ -36,27 +31,15 @@ public final class SocialSourceConnector extends SourceConnector implements Tabl
 
     /** Checks the settings without a connection. */
     @Override
-    public Config validate(Map<String, String> settings) {
-        return SettingException.validate(config(), settings, SocialSourceConfig::new);
-    }
-
-    @Override
-    public void start(Map<String, String> settings) {
-        this.settings = new SocialSourceConfig(settings).originalsStrings();
-    }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return List.of(Map.copyOf(settings));
+    protected Map<String, String> checked(Map<String, String> settings) {
+        new SocialSourceConfig(settings);
+        return settings;
     }
 
     @Override
     public List<Table> describe(Map<String, String> settings) {
         return List.of(RecordWriter.describe(new SocialSourceConfig(settings)));
     }
-
-    @Override
-    public void stop() {}
 
     /** Without backfill, X does not repeat the posts of an aborted transaction. */
     @Override

@@ -5,15 +5,16 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
-import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlFile;
 import dev.millrace.sql.plan.Table;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,13 @@ public final class PresentTables {
         return StoredQuery.in(job.config()).map(query -> {
             QueryPlan plan = PlanJson.read(query.json());
             Map<String, PlanFit.Input> inputs = new LinkedHashMap<>();
-            plan.tablesAsWritten().forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
+            // A star needs a table's columns in their order, which its widest scan has.
+            List<Node> widestFirst = plan.nodes().stream()
+                    .sorted(Comparator.comparingInt(
+                            node -> node instanceof Node.Scan ? -node.columns().size() : 0))
+                    .toList();
+            Objects.requireNonNullElse(plan.written(), QueryPlan.tablesBelow(widestFirst))
+                    .forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
             return new PlanFit(job, query, plan, inputs);
         });
     }
@@ -85,8 +92,9 @@ public final class PresentTables {
 
     /** The origin of a view is its relation in dbt. */
     private static List<DescribedTopic> resultsOf(Map<String, String> job) {
-        Map<String, String> relations = SqlFile.relationsIn(job.getOrDefault(SqlJob.TEXT_SETTING, ""));
-        return StoredQuery.in(job).stream()
+        Optional<StoredQuery> stored = StoredQuery.in(job);
+        var relations = SqlFile.relationsIn(stored.map(StoredQuery::text).orElse(""));
+        return stored.stream()
                 .flatMap(query -> PlanJson.read(query.json()).views().stream())
                 .map(view -> DescribedTopic.of(view.result())
                         .from(relations.get(view.result().name())))

@@ -77,6 +77,7 @@ public final class OperationSubject {
         }
         try (var data = new RunData(
                 runOptions(invocation, names.get(0)),
+                action == Action.RECOMPUTE && names.size() == 1,
                 new Console(invocation.err(), Boolean.getBoolean("millrace.terminal")))) {
             return onRun(
                     invocation,
