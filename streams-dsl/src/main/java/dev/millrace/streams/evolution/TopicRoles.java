@@ -6,9 +6,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,20 +19,36 @@ public final class TopicRoles {
 
     private final List<OperatorNode> operators;
     private final Set<String> repartitions;
-    private final Map<OperatorNode, List<OperatorNode>> upstream = new HashMap<>();
-    private final Map<OperatorNode, List<OperatorNode>> downstream = new HashMap<>();
+    private final Map<OperatorNode, List<OperatorNode>> upstream = new IdentityHashMap<>();
+    private final Map<OperatorNode, List<OperatorNode>> downstream = new IdentityHashMap<>();
+
+    /** The operators that read a topic or keep their state in it. */
+    private final Map<String, List<OperatorNode>> users = new HashMap<>();
 
     private TopicRoles(TopicLayout layout) {
         operators = layout.operators();
         repartitions = layout.repartitionTopics();
-        for (OperatorNode from : operators) {
-            for (OperatorNode to : operators) {
-                if (to.parents().contains(from.name()) || !Collections.disjoint(from.writes(), to.reads())) {
-                    downstream.computeIfAbsent(from, none -> new ArrayList<>()).add(to);
-                    upstream.computeIfAbsent(to, none -> new ArrayList<>()).add(from);
-                }
-            }
+        Map<String, OperatorNode> byName = new HashMap<>();
+        Map<String, List<OperatorNode>> writers = new HashMap<>();
+        for (OperatorNode operator : operators) {
+            byName.put(operator.name(), operator);
+            operator.writes().forEach(topic -> add(writers, topic, operator));
         }
+        for (OperatorNode to : operators) {
+            to.parents().stream().map(byName::get).filter(Objects::nonNull).forEach(from -> link(from, to));
+            to.reads().forEach(topic -> writers.getOrDefault(topic, List.of()).forEach(from -> link(from, to)));
+            to.reads().forEach(topic -> add(users, topic, to));
+            to.changelogs().keySet().forEach(topic -> add(users, topic, to));
+        }
+    }
+
+    private void link(OperatorNode from, OperatorNode to) {
+        add(downstream, from, to);
+        add(upstream, to, from);
+    }
+
+    private static <K> void add(Map<K, List<OperatorNode>> lists, K key, OperatorNode operator) {
+        lists.computeIfAbsent(key, _ -> new ArrayList<>()).add(operator);
     }
 
     public static List<TopicRole> of(TopicLayout layout) {
@@ -45,18 +62,16 @@ public final class TopicRoles {
     }
 
     private TopicRole role(String name, String form) {
-        List<OperatorNode> users = operators.stream()
-                .filter(operator -> operator.changelogs().containsKey(name)
-                        || operator.reads().contains(name))
-                .toList();
+        List<OperatorNode> own = users.getOrDefault(name, List.of());
+        Set<OperatorNode> before = reachable(own, upstream);
         var feeds = new TreeSet<String>();
-        for (OperatorNode operator : reachable(users, upstream)) {
+        for (OperatorNode operator : before) {
             operator.reads().forEach(topic -> feeds.add(repartitions.contains(topic) ? "(repartition)" : topic));
         }
         var outputs = new TreeSet<String>();
-        reachable(users, downstream).forEach(operator -> outputs.addAll(operator.writes()));
+        reachable(own, downstream).forEach(operator -> outputs.addAll(operator.writes()));
         outputs.removeAll(repartitions);
-        long stores = reachable(users, upstream).stream()
+        long stores = before.stream()
                 .flatMap(operator -> operator.changelogs().keySet().stream())
                 .distinct()
                 .count();
@@ -66,7 +81,8 @@ public final class TopicRoles {
     }
 
     private static Set<OperatorNode> reachable(List<OperatorNode> from, Map<OperatorNode, List<OperatorNode>> edges) {
-        var seen = new HashSet<>(from);
+        Set<OperatorNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        seen.addAll(from);
         var open = new ArrayDeque<>(from);
         while (!open.isEmpty()) {
             edges.getOrDefault(open.remove(), List.of()).stream()

@@ -54,7 +54,7 @@ public final class MemoryInput {
     public void commit(StreamTask reader) {
         committed = new OffsetAndMetadata(
                 position - reader.buffered(partition),
-                reader.graph().offsetMetadata(reader.partitionTimeMs(partition)));
+                reader.graph().offsetMetadata().apply(reader.partitionTimeMs(partition)));
     }
 
     /** Goes back to a committed offset; for null, to the beginning. */

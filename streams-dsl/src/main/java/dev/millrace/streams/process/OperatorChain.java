@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -344,8 +345,8 @@ public final class OperatorChain implements TaskGraph {
     }
 
     @Override
-    public String offsetMetadata(long partitionTimeMs) {
-        return numbers.metadata(partitionTimeMs, awaitsPosition());
+    public LongFunction<String> offsetMetadata() {
+        return numbers.metadata(awaitsPosition());
     }
 
     @Override

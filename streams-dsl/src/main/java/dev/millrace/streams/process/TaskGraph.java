@@ -12,6 +12,7 @@ import dev.millrace.streams.state.StoreReader;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -172,9 +173,9 @@ public interface TaskGraph extends AutoCloseable {
         return 0;
     }
 
-    /** Returns the metadata to commit with the offset of an input partition. */
-    default String offsetMetadata(long partitionTimeMs) {
-        return OffsetMetadata.of(partitionTimeMs);
+    /** Returns the metadata to commit now, as a function of an input partition's time. A large job has hundreds of both partitions and numbers. */
+    default LongFunction<String> offsetMetadata() {
+        return OffsetMetadata::of;
     }
 
     /** Releases operators and stores, and drops uncommitted updates without sending them. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -289,9 +290,10 @@ final class Committer {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (TaskSlot slot : tasks.running()) {
             StreamTask task = slot.task();
+            LongFunction<String> metadataAt = task.graph().offsetMetadata();
             for (TopicPartition partition : slot.partitions) {
                 Long committed = slot.committed.get(partition);
-                String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
+                String metadata = metadataAt.apply(task.partitionTimeMs(partition));
                 boolean changed = committed == null
                         || committed != tasks.nextOffset(task, partition)
                         || !metadata.equals(slot.committedMetadata.get(partition));

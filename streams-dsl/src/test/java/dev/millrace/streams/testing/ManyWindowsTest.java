@@ -88,7 +88,7 @@ class ManyWindowsTest {
         application.settleAfter(10_000);
         application.settleAfter(10_000);
         assertThat(application.tasks)
-                .allMatch(task -> task.chain.offsetMetadata(100).length() <= METADATA_BYTES_MAX);
+                .allMatch(task -> task.chain.offsetMetadata().apply(100).length() <= METADATA_BYTES_MAX);
 
         application.restart();
         boolean repartitions = application.tasks.size() > 2;

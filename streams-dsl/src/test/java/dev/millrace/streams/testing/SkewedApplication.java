@@ -196,7 +196,7 @@ final class SkewedApplication {
                         input,
                         new OffsetAndMetadata(
                                 waiting >= 0 ? waiting : position,
-                                chain.offsetMetadata(running.partitionTimeMs(input))));
+                                chain.offsetMetadata().apply(running.partitionTimeMs(input))));
             });
         }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 
@@ -147,20 +148,19 @@ public final class CommittedNumbers {
                         each.getKey().indexOf(tag) >= 0 && each.getValue().get() > 0);
     }
 
-    public String metadata(long timeMs) {
-        return metadata(timeMs, false);
-    }
-
-    /** @param awaitsPosition see {@link OffsetMetadata#awaitsPosition} */
-    public String metadata(long timeMs, boolean awaitsPosition) {
-        byte[] packedBytes = {};
+    /**
+     * Returns the present numbers as metadata, for the time of any partition.
+     *
+     * @param awaitsPosition see {@link OffsetMetadata#awaitsPosition}
+     */
+    public LongFunction<String> metadata(boolean awaitsPosition) {
         var values = new LinkedHashMap<String, Long>();
         numbers.forEach((name, number) -> values.put(name, number.get()));
+        var packed = new HashMap<String, Long>();
         if (overflow == Overflow.PACK && values.size() > NUMBERS_MAX) {
-            var packed = new HashMap<>(values);
+            packed.putAll(values);
             values.keySet().removeIf(CommittedNumbers::mayBePacked);
             packed.keySet().removeAll(values.keySet());
-            packedBytes = PackedNumbers.pack(packed);
             if (hasPositive(CommittedLong.DEFERRED_TAG)) {
                 values.put(
                         String.valueOf(CommittedLong.DEFERRED_TAG),
@@ -173,7 +173,8 @@ public final class CommittedNumbers {
         if (awaitsPosition) {
             values.put(OffsetMetadata.AWAITS_POSITION, 1L);
         }
-        return OffsetMetadata.of(timeMs, values, packedBytes);
+        byte[] packedBytes = packed.isEmpty() ? new byte[0] : PackedNumbers.pack(packed);
+        return timeMs -> OffsetMetadata.of(timeMs, values, packedBytes);
     }
 
     private void combineLargestGroup(Map<String, Long> values) {

@@ -249,7 +249,7 @@ class ResultOperatorTest {
 
     private boolean offsetsAwaitPosition() {
         return OffsetMetadata.awaitsPosition(
-                new OffsetAndMetadata(0, task.graph().offsetMetadata(0)));
+                new OffsetAndMetadata(0, task.graph().offsetMetadata().apply(0)));
     }
 
     private List<String> takeResults() {

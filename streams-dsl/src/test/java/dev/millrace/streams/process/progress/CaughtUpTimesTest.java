@@ -46,7 +46,7 @@ class CaughtUpTimesTest {
     private void mark(long markMs) {
         var numbers = new CommittedNumbers(List.of(), CommittedNumbers.Overflow.REFUSE);
         new HeldResults(WINDOWS.name(), numbers, true).onSent(markMs);
-        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
+        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(false).apply(0)));
     }
 
     private long quietAsOf(CaughtUpTimes catchUp, long nowMs) {
@@ -104,10 +104,10 @@ class CaughtUpTimesTest {
         CaughtUpTimes catchUp = twoLevels(Set.of());
         var numbers = new CommittedNumbers(List.of(), CommittedNumbers.Overflow.REFUSE);
         CommittedLong deferred = numbers.open("subscriptions", CommittedLong.DEFERRED_TAG, 1);
-        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
+        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(false).apply(0)));
         assertThat(quietAsOf(catchUp, 100)).isEqualTo(UNKNOWN);
         deferred.set(0);
-        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
+        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(false).apply(0)));
         assertThat(quietAsOf(catchUp, 200)).isEqualTo(200);
     }
 

@@ -38,7 +38,7 @@ class CommittedNumbersTest {
             }
         });
 
-        var offset = new OffsetAndMetadata(1, numbers.metadata(NOW_MS));
+        var offset = new OffsetAndMetadata(1, numbers.metadata(false).apply(NOW_MS));
         var restarted = new CommittedNumbers(List.of(offset), PACK);
 
         assertThat(offset.metadata().length()).isLessThanOrEqualTo(4_096);
@@ -58,7 +58,8 @@ class CommittedNumbersTest {
         }
         numbers.open("old", TaskWatermarks.INPUT_TAG, NOW_MS);
 
-        var restarted = new CommittedNumbers(List.of(new OffsetAndMetadata(1, numbers.metadata(0))), PACK);
+        var restarted = new CommittedNumbers(
+                List.of(new OffsetAndMetadata(1, numbers.metadata(false).apply(0))), PACK);
 
         assertThat(restarted.open("old", TaskWatermarks.INPUT_TAG, -1).get()).isEqualTo(NOW_MS);
         assertThat(restarted.open("new", TaskWatermarks.INPUT_TAG, -1).get()).isEqualTo(-1);
@@ -70,6 +71,6 @@ class CommittedNumbersTest {
         var restarted = new CommittedNumbers(List.of(new OffsetAndMetadata(1, released)), PACK);
 
         assertThat(restarted.open("view", 'o', 0).get()).isEqualTo(1);
-        assertThat(restarted.metadata(5)).isEqualTo(released).startsWith("Ag");
+        assertThat(restarted.metadata(false).apply(5)).isEqualTo(released).startsWith("Ag");
     }
 }

@@ -20,7 +20,7 @@ class QueryClockTest {
             clock.onStep(timeMs, 0);
             clock.onTick(tickMs);
             clock.beforeFlush(Stepping.UNDER_WAY, 0, 0);
-            return new OffsetAndMetadata(0, numbers.metadata(0));
+            return new OffsetAndMetadata(0, numbers.metadata(false).apply(0));
         }
     }
 

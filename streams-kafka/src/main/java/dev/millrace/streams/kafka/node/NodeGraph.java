@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.TopologyConfig;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
@@ -165,8 +166,8 @@ public final class NodeGraph implements TaskGraph {
     }
 
     @Override
-    public String offsetMetadata(long partitionTimeMs) {
-        return new TopicPartitionMetadata(partitionTimeMs, context.processorMetadata()).encode();
+    public LongFunction<String> offsetMetadata() {
+        return partitionTimeMs -> new TopicPartitionMetadata(partitionTimeMs, context.processorMetadata()).encode();
     }
 
     @Override
