@@ -137,7 +137,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         Optional.ofNullable(pipeline.jobs().get(name))
                 .map(Pipeline.Job::sql)
                 .ifPresent(sql -> complete.put(
-                        SqlJob.TEXT_SETTING, LongSettings.pack(sql.text().strip())));
+                        SqlJob.TEXT_SETTING, LongSettings.packSql(sql.text().strip())));
         complete.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.records()));
         return new DeclaredConnector(
                 config.connector(),

@@ -3,6 +3,7 @@ package dev.millrace.pipeline.sql;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.Evaluators;
 import dev.millrace.sql.expression.Functions;
+import dev.millrace.sql.optimize.NodeCopy;
 import dev.millrace.sql.plan.Aggregate;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Join;
@@ -47,14 +48,9 @@ final class GuardedQuery {
                 new Node.Project(rowsFor(values, input), values, names);
             case Node.Unnest(Node input, Expression array, boolean outer) ->
                 new Node.Unnest(rowsFor(List.of(array), input), array, outer);
-            case Node.Union(var inputs) ->
-                new Node.Union(inputs.stream().map(this::guard).toList());
             case Join join -> guardJoin(join);
-            case Aggregate(Node input, var groups, var calls) -> new Aggregate(guard(input), groups, calls);
-            case Rank r -> new Rank(guard(r.input()), r.groups(), r.order(), r.kind(), r.first(), r.last(), r.column());
-            case Over(Node input, var groups, var order, var calls) -> new Over(guard(input), groups, order, calls);
-            case Timed(Node input, Expression value, boolean compares, String name) ->
-                new Timed(guard(input), value, compares, name);
+            case Node.Union _, Aggregate _, Rank _, Over _, Timed _ ->
+                NodeCopy.on(node, node.inputs().stream().map(this::guard).toList());
             default -> node;
         };
     }

@@ -9,12 +9,10 @@ import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Trait;
-import dev.millrace.sql.plan.Node;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlFile;
 import dev.millrace.sql.plan.Table;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,13 +53,7 @@ public final class PresentTables {
         return StoredQuery.in(job.config()).map(query -> {
             QueryPlan plan = PlanJson.read(query.json());
             Map<String, PlanFit.Input> inputs = new LinkedHashMap<>();
-            // A star needs a table's columns in their order, which its widest scan has.
-            List<Node> widestFirst = plan.nodes().stream()
-                    .sorted(Comparator.comparingInt(
-                            node -> node instanceof Node.Scan ? -node.columns().size() : 0))
-                    .toList();
-            Objects.requireNonNullElse(plan.written(), QueryPlan.tablesBelow(widestFirst))
-                    .forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
+            plan.tablesAsWritten().forEach(table -> inputs.put(table.topic(), input(job, table, configs)));
             return new PlanFit(job, query, plan, inputs);
         });
     }

@@ -9,6 +9,7 @@ import dev.millrace.pipeline.code.CodeFiles;
 import dev.millrace.pipeline.job.StateSetting;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.sql.expression.ExpressionText;
+import dev.millrace.sql.plan.LongSettings;
 import dev.millrace.sql.plan.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,10 @@ final class JobChangeText {
             case AbstractJobConnector.CODE ->
                 changes(all, CodeFiles.SETTING) ? Optional.of(List.of()) : Optional.empty();
             case SqlJob.PLAN_SETTING -> query(setting, changes(all, SqlJob.TEXT_SETTING));
+            case SqlJob.TEXT_SETTING ->
+                Stream.of(setting.before(), setting.after()).anyMatch(sql -> sql != null && LongSettings.isPacked(sql))
+                        ? Optional.of(List.of("  ~ the SQL changes, and is too long to show"))
+                        : Optional.empty();
             case StateSetting.NAME ->
                 Optional.of(all.size() > 1 ? List.of() : List.of("  ~ the job's stores or record types change"));
             default -> Optional.empty();

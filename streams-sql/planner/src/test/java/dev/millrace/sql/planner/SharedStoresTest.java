@@ -53,6 +53,16 @@ class SharedStoresTest {
     }
 
     @Test
+    void the_written_columns_keep_the_order_of_their_table_for_a_star() {
+        QueryPlan plan =
+                TABLES.plan("CREATE VIEW a AS SELECT id, note FROM orders; CREATE VIEW b AS SELECT * FROM orders");
+
+        assertThat(plan.tablesAsWritten().getFirst().columns())
+                .extracting(Column::name)
+                .containsExactly("id", "customer", "cents", "note", "placed");
+    }
+
+    @Test
     void each_view_still_knows_its_own_columns_of_a_table() {
         QueryPlan plan = TABLES.plan(
                 "CREATE VIEW a AS SELECT id, note FROM orders; CREATE VIEW b AS SELECT id, cents FROM orders");

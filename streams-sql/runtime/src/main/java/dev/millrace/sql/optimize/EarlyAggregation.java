@@ -67,7 +67,7 @@ final class EarlyAggregation {
         Node known = replacements.get(node);
         if (known == null) {
             Node split = node instanceof Aggregate aggregate ? split(aggregate) : node;
-            known = Rewiring.on(
+            known = NodeCopy.on(
                     split, split.inputs().stream().map(this::replace).toList());
             replacements.put(node, known);
         }
@@ -76,7 +76,7 @@ final class EarlyAggregation {
 
     private Node split(Aggregate aggregate) {
         Node below = aggregate.input();
-        List<Expression> values = Selection.columnsOf(below);
+        List<Expression> values = Replacement.columnsOf(below);
         for (int level = 0; level < PROJECTIONS_MAX && below instanceof Node.Project project; level++) {
             values = values.stream()
                     .map(value -> value.replacing(read -> project.values().get(read.column())))
@@ -154,7 +154,7 @@ final class EarlyAggregation {
             this.input = input;
             this.side = join.inputs().get(input);
             this.firstColumn = input == 0 ? 0 : join.left().columns().size();
-            List<Expression> columns = Selection.columnsOf(join);
+            List<Expression> columns = Replacement.columnsOf(join);
             this.groups = Stream.concat(
                             join.keysOf(input).stream().map(key -> columns.get(firstColumn + key)),
                             aggregate.groups().stream().map(values::get).flatMap(this::earlyPartsOf))
@@ -197,7 +197,7 @@ final class EarlyAggregation {
 
         Node inTwoSteps() {
             Join joined = joinWith(early());
-            List<Expression> columns = Selection.columnsOf(joined);
+            List<Expression> columns = Replacement.columnsOf(joined);
             int firstResult = firstColumn + groups.size();
             List<Expression> late = new ArrayList<>();
             aggregate.groups().forEach(group -> late.add(behindJoin(values.get(group), columns)));
@@ -215,7 +215,7 @@ final class EarlyAggregation {
             List<String> names = aggregate.columns().stream().map(Column::name).toList();
             var total = new Aggregate(
                     new Node.Project(joined, late, names),
-                    Selection.upTo(aggregate.groups().size()),
+                    Replacement.upTo(aggregate.groups().size()),
                     totals);
             return aggregate.groups().isEmpty() ? new Node.Project(total, withZeroCounts(total), names) : total;
         }
@@ -240,7 +240,7 @@ final class EarlyAggregation {
                             .toList());
             return new Aggregate(
                     rows,
-                    Selection.upTo(groups.size()),
+                    Replacement.upTo(groups.size()),
                     aggregate.calls().stream()
                             .map(call -> new Aggregate.Call(
                                     call.kind(),
@@ -253,13 +253,13 @@ final class EarlyAggregation {
         }
 
         private Join joinWith(Aggregate early) {
-            List<Expression> own = Selection.columnsOf(join)
+            List<Expression> own = Replacement.columnsOf(join)
                     .subList(firstColumn, firstColumn + side.columns().size());
             var replaced =
-                    new Selection(early, own.stream().map(groups::indexOf).toList());
-            Selection other = Selection.of(join.inputs().get(1 - input));
+                    new Replacement(early, own.stream().map(groups::indexOf).toList());
+            Replacement other = Replacement.of(join.inputs().get(1 - input));
             return (Join)
-                    Rewiring.onReplacements(join, input == 0 ? List.of(replaced, other) : List.of(other, replaced))
+                    NodeCopy.onReplacements(join, input == 0 ? List.of(replaced, other) : List.of(other, replaced))
                             .node();
         }
 
@@ -280,7 +280,7 @@ final class EarlyAggregation {
 
         /** The sum of no counts is null, but the count of no rows is 0. */
         private List<Expression> withZeroCounts(Aggregate total) {
-            List<Expression> results = new ArrayList<>(Selection.columnsOf(total));
+            List<Expression> results = new ArrayList<>(Replacement.columnsOf(total));
             for (int at = 0; at < results.size(); at++) {
                 Expression result = results.get(at);
                 if (aggregate.calls().get(at).kind() == Aggregate.Kind.COUNT) {

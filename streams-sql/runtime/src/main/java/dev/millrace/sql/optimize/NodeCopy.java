@@ -19,35 +19,35 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a node onto other inputs, in which its columns may have other places. The columns of a join's inputs are numbered together. */
-final class Rewiring {
+public final class NodeCopy {
 
     private final List<Node> inputs;
     private final IntUnaryOperator places;
 
-    private Rewiring(List<Node> inputs, IntUnaryOperator places) {
+    private NodeCopy(List<Node> inputs, IntUnaryOperator places) {
         this.inputs = inputs;
         this.places = places;
     }
 
     /** Returns a copy of a node on inputs with the same columns. */
-    static Node on(Node node, List<Node> inputs) {
-        return new Rewiring(inputs, IntUnaryOperator.identity()).copy(node);
+    public static Node on(Node node, List<Node> inputs) {
+        return new NodeCopy(inputs, IntUnaryOperator.identity()).copy(node);
     }
 
     /** Returns the replacement of a node, given those of its inputs. A union and a recursion need inputs with exactly their columns. */
-    static Selection onReplacements(Node node, List<Selection> inputs) {
+    static Replacement onReplacements(Node node, List<Replacement> inputs) {
         List<Integer> below = new ArrayList<>();
         int width = 0;
-        for (Selection input : inputs) {
+        for (Replacement input : inputs) {
             int first = width;
-            input.places().forEach(place -> below.add(place == Selection.DROPPED ? place : first + place));
+            input.places().forEach(place -> below.add(place == Replacement.DROPPED ? place : first + place));
             width += input.node().columns().size();
         }
-        Node copy = new Rewiring(inputs.stream().map(Selection::node).toList(), below::get).copy(node);
+        Node copy = new NodeCopy(inputs.stream().map(Replacement::node).toList(), below::get).copy(node);
         int passed = passedColumns(node);
         List<Integer> places = new ArrayList<>(below.subList(0, passed));
         IntStream.range(passedColumns(copy), copy.columns().size()).forEach(places::add);
-        return new Selection(copy, places);
+        return new Replacement(copy, places);
     }
 
     /** Returns the number of a node's first columns, which are those of its inputs. */
@@ -63,7 +63,7 @@ final class Rewiring {
     /** Returns the columns of a node's inputs that the node itself looks at. */
     static BitSet columnsReadBy(Node node) {
         var read = new BitSet();
-        new Rewiring(node.inputs(), column -> {
+        new NodeCopy(node.inputs(), column -> {
                     read.set(column);
                     return column;
                 })

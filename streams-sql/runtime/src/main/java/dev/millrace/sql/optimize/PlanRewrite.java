@@ -9,24 +9,24 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /** Replaces all nodes of a plan, from the tables upwards. Equal replacements become one object, which makes them quick to compare. */
-final class Rewrite {
+final class PlanRewrite {
 
-    private final Map<Node, Selection> replacements = new HashMap<>();
+    private final Map<Node, Replacement> replacements = new HashMap<>();
     private final Map<Node, Node> distinct = new HashMap<>();
 
-    private Rewrite() {}
+    private PlanRewrite() {}
 
     /**
      * Returns new roots with the same columns.
      *
      * @param rule returns the replacement of a node, given those of its inputs
      */
-    static List<Node> of(List<Node> roots, BiFunction<Node, List<Selection>, Selection> rule) {
-        var rewrite = new Rewrite();
+    static List<Node> of(List<Node> roots, BiFunction<Node, List<Replacement>, Replacement> rule) {
+        var rewrite = new PlanRewrite();
         for (Node node : Node.inOrder(roots)) {
-            Selection next = rule.apply(
+            Replacement next = rule.apply(
                     node, node.inputs().stream().map(rewrite::replacementOf).toList());
-            rewrite.replacements.put(node, new Selection(rewrite.once(next.node()), next.places()));
+            rewrite.replacements.put(node, new Replacement(rewrite.once(next.node()), next.places()));
         }
         return roots.stream()
                 .map(root ->
@@ -34,14 +34,14 @@ final class Rewrite {
                 .toList();
     }
 
-    private Selection replacementOf(Node node) {
+    private Replacement replacementOf(Node node) {
         return requireNonNull(replacements.get(node));
     }
 
     private Node once(Node node) {
         Node known = distinct.get(node);
         if (known == null) {
-            known = Rewiring.on(node, node.inputs().stream().map(this::once).toList());
+            known = NodeCopy.on(node, node.inputs().stream().map(this::once).toList());
             distinct.put(known, known);
         }
         return known;

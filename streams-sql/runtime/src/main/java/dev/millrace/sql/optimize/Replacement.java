@@ -11,18 +11,18 @@ import java.util.stream.IntStream;
  *
  * @param places {@link #DROPPED} for a column that is left out
  */
-record Selection(Node node, List<Integer> places) {
+record Replacement(Node node, List<Integer> places) {
 
     static final int DROPPED = -1;
 
     /** Returns all columns of a node in their order. */
-    static Selection of(Node node) {
-        return new Selection(node, upTo(node.columns().size()));
+    static Replacement of(Node node) {
+        return new Replacement(node, upTo(node.columns().size()));
     }
 
     /** Returns a replacement whose node has only the kept columns of the former node, in that order. */
-    static Selection keeping(List<Integer> kept, Node former, Node node) {
-        return new Selection(
+    static Replacement keeping(List<Integer> kept, Node former, Node node) {
+        return new Replacement(
                 node, upTo(former.columns().size()).stream().map(kept::indexOf).toList());
     }
 
@@ -48,8 +48,8 @@ record Selection(Node node, List<Integer> places) {
     }
 
     /** Chains two replacements: this one, and then a replacement of its node. */
-    Selection then(Selection next) {
-        return new Selection(
+    Replacement then(Replacement next) {
+        return new Replacement(
                 next.node,
                 places.stream()
                         .map(place -> place == DROPPED ? DROPPED : next.places.get(place))
@@ -57,7 +57,7 @@ record Selection(Node node, List<Integer> places) {
     }
 
     /** Returns a replacement with exactly some columns of the former node, in the given order. */
-    Selection only(List<Integer> kept, Node former) {
+    Replacement only(List<Integer> kept, Node former) {
         List<Integer> read = kept.stream().map(places::get).toList();
         List<Column> formerColumns = former.columns();
         Node exact = read.equals(upTo(node.columns().size()))
@@ -70,7 +70,7 @@ record Selection(Node node, List<Integer> places) {
     }
 
     /** Returns a replacement with exactly the columns of the former node. */
-    Selection whole(Node former) {
+    Replacement whole(Node former) {
         return only(upTo(places.size()), former);
     }
 }

@@ -50,15 +50,15 @@ final class SharedIndexes {
 
     /** @param isOneTask whether all state is in one partition, so that a table's store is in the task of each join */
     static List<Node> add(List<Node> roots, boolean isOneTask) {
-        return Rewrite.of(roots, new SharedIndexes(Node.inOrder(roots), isOneTask)::replace);
+        return PlanRewrite.of(roots, new SharedIndexes(Node.inOrder(roots), isOneTask)::replace);
     }
 
-    private Selection replace(Node node, List<Selection> replacements) {
+    private Replacement replace(Node node, List<Replacement> replacements) {
         List<Node> inputs = new ArrayList<>();
-        for (Selection input : replacements) {
+        for (Replacement input : replacements) {
             inputs.add(node instanceof Join join ? withIndex(join, inputs.size(), input.node()) : input.node());
         }
-        return Selection.of(Rewiring.on(node, inputs));
+        return Replacement.of(NodeCopy.on(node, inputs));
     }
 
     /** Returns the replacement of one side, with an index below it if that saves a copy of its rows. */
@@ -81,7 +81,7 @@ final class SharedIndexes {
     private static Node insert(Keyed place, boolean stored, Node side, Node replacement) {
         return side.equals(place.rows)
                 ? new Index(replacement, place.keys, stored)
-                : Rewiring.on(
+                : NodeCopy.on(
                         replacement,
                         List.of(insert(
                                 place,
@@ -113,7 +113,7 @@ final class SharedIndexes {
         }
         return origin.rows instanceof Aggregate aggregate
                 && !origin.keys.isEmpty()
-                && origin.keys.equals(Selection.upTo(aggregate.groups().size()));
+                && origin.keys.equals(Replacement.upTo(aggregate.groups().size()));
     }
 
     /** An aggregate's store is sorted, so it also finds the groups with equal first columns. A preserved side needs the whole key, to release a held load. */
@@ -122,7 +122,7 @@ final class SharedIndexes {
                 && origin.rows instanceof Aggregate aggregate
                 && !origin.keys.isEmpty()
                 && origin.keys.size() < aggregate.groups().size()
-                && origin.keys.equals(Selection.upTo(origin.keys.size()));
+                && origin.keys.equals(Replacement.upTo(origin.keys.size()));
     }
 
     /** Follows the key of one side down through the projections that pass it on, and maybe through filters. */

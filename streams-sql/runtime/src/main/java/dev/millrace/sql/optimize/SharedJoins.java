@@ -26,10 +26,10 @@ final class SharedJoins {
     static List<Node> merge(List<Node> roots) {
         Map<String, Table> tables =
                 QueryPlan.tablesBelow(roots).stream().collect(Collectors.toMap(Table::topic, table -> table));
-        return Rewrite.of(roots, (node, inputs) -> switch (node) {
+        return PlanRewrite.of(roots, (node, inputs) -> switch (node) {
             case Node.Scan scan -> {
                 Table table = requireNonNull(tables.get(scan.table().topic()));
-                yield new Selection(
+                yield new Replacement(
                         new Node.Scan(table),
                         scan.columns().stream().map(table.columns()::indexOf).toList());
             }
@@ -38,12 +38,12 @@ final class SharedJoins {
                 List<Integer> read = project.values().stream()
                         .map(value -> ((Expression.Reference) value).column())
                         .toList();
-                yield new Selection(project.input(), read).then(inputs.getFirst());
+                yield new Replacement(project.input(), read).then(inputs.getFirst());
             }
-            case Node.Project _, Node.Filter _ -> Rewiring.onReplacements(node, inputs);
-            case Join _ when widthOf(inputs) <= COLUMNS_MAX -> Rewiring.onReplacements(node, inputs);
+            case Node.Project _, Node.Filter _ -> NodeCopy.onReplacements(node, inputs);
+            case Join _ when widthOf(inputs) <= COLUMNS_MAX -> NodeCopy.onReplacements(node, inputs);
             default ->
-                Rewiring.onReplacements(
+                NodeCopy.onReplacements(
                         node,
                         IntStream.range(0, inputs.size())
                                 .mapToObj(
@@ -56,7 +56,7 @@ final class SharedJoins {
         return project.values().stream().allMatch(Expression.Reference.class::isInstance);
     }
 
-    private static int widthOf(List<Selection> inputs) {
+    private static int widthOf(List<Replacement> inputs) {
         return inputs.stream().mapToInt(input -> input.node().columns().size()).sum();
     }
 }

@@ -28,7 +28,7 @@ public final class UnusedColumns {
     private final Map<Node, BitSet> needed = new HashMap<>();
 
     /** Each node without the work for its other columns, still on its former inputs. */
-    private final Map<Node, Selection> trimmed = new HashMap<>();
+    private final Map<Node, Replacement> trimmed = new HashMap<>();
 
     private UnusedColumns() {}
 
@@ -37,7 +37,7 @@ public final class UnusedColumns {
         var pass = new UnusedColumns();
         roots.forEach(root -> pass.neededOf(root).set(0, root.columns().size()));
         Node.inOrder(roots).reversed().forEach(pass::passNeedsDown);
-        return Rewrite.of(roots, pass::replace);
+        return PlanRewrite.of(roots, pass::replace);
     }
 
     private BitSet neededOf(Node node) {
@@ -54,26 +54,26 @@ public final class UnusedColumns {
         }
     }
 
-    private static Selection trim(Node node, List<Integer> wanted) {
-        int passed = Rewiring.passedColumns(node);
+    private static Replacement trim(Node node, List<Integer> wanted) {
+        int passed = NodeCopy.passedColumns(node);
         List<Integer> own = wanted.stream().filter(column -> column >= passed).toList();
         return switch (node) {
             case Node.Scan(var table) ->
-                Selection.keeping(own, node, new Node.Scan(table.withColumns(pick(table.columns(), own, 0))));
+                Replacement.keeping(own, node, new Node.Scan(table.withColumns(pick(table.columns(), own, 0))));
             case Node.Project(var input, var values, var names) ->
-                Selection.keeping(own, node, new Node.Project(input, pick(values, own, 0), pick(names, own, 0)));
+                Replacement.keeping(own, node, new Node.Project(input, pick(values, own, 0), pick(names, own, 0)));
             case Aggregate(var input, var groups, var calls) ->
                 keepingFirst(groups.size(), own, node, new Aggregate(input, groups, pick(calls, own, groups.size())));
             case Over _, Timed _
             when own.isEmpty() ->
-                Selection.keeping(
-                        wanted, node, Selection.projection(node.inputs().getFirst(), wanted));
+                Replacement.keeping(
+                        wanted, node, Replacement.projection(node.inputs().getFirst(), wanted));
             case Over(var input, var groups, var order, var calls) ->
                 keepingFirst(passed, own, node, new Over(input, groups, order, pick(calls, own, passed)));
             case Rank(var input, var groups, var order, var kind, int first, int last, var _)
             when own.isEmpty() ->
                 keepingFirst(passed, own, node, new Rank(input, groups, order, kind, first, last, null));
-            default -> Selection.of(node);
+            default -> Replacement.of(node);
         };
     }
 
@@ -85,9 +85,9 @@ public final class UnusedColumns {
                 .toList();
     }
 
-    private static Selection keepingFirst(int count, List<Integer> further, Node former, Node node) {
-        return Selection.keeping(
-                Stream.concat(Selection.upTo(count).stream(), further.stream())
+    private static Replacement keepingFirst(int count, List<Integer> further, Node former, Node node) {
+        return Replacement.keeping(
+                Stream.concat(Replacement.upTo(count).stream(), further.stream())
                         .distinct()
                         .toList(),
                 former,
@@ -98,32 +98,32 @@ public final class UnusedColumns {
         if (node instanceof Node.Union || node instanceof Recursion) {
             return neededOf(node).stream().boxed().toList();
         }
-        BitSet below = Rewiring.columnsReadBy(requireNonNull(trimmed.get(node)).node());
-        below.or(neededOf(node).get(0, Rewiring.passedColumns(node)));
+        BitSet below = NodeCopy.columnsReadBy(requireNonNull(trimmed.get(node)).node());
+        below.or(neededOf(node).get(0, NodeCopy.passedColumns(node)));
         int first = input == 0 ? 0 : node.inputs().getFirst().columns().size();
         return below.get(first, first + node.inputs().get(input).columns().size()).stream()
                 .boxed()
                 .toList();
     }
 
-    private Selection replace(Node node, List<Selection> inputs) {
-        Selection own = requireNonNull(trimmed.get(node));
-        List<Selection> narrowed = IntStream.range(0, inputs.size())
+    private Replacement replace(Node node, List<Replacement> inputs) {
+        Replacement own = requireNonNull(trimmed.get(node));
+        List<Replacement> narrowed = IntStream.range(0, inputs.size())
                 .mapToObj(at -> needsExactInput(own.node(), at)
                         ? inputs.get(at)
                                 .only(needsOfInput(node, at), node.inputs().get(at))
                         : inputs.get(at))
                 .toList();
-        Selection replacement = Rewiring.onReplacements(own.node(), narrowed);
+        Replacement replacement = NodeCopy.onReplacements(own.node(), narrowed);
         if (node instanceof Node.Union) {
-            return Selection.keeping(needsOfInput(node, 0), node, replacement.node());
+            return Replacement.keeping(needsOfInput(node, 0), node, replacement.node());
         }
         Node copy = replacement.node();
         boolean changesNothing = copy instanceof Node.Project project
-                && project.equals(Selection.projection(
+                && project.equals(Replacement.projection(
                         project.input(),
-                        Selection.upTo(project.input().columns().size())));
-        return own.then(changesNothing ? Selection.of(copy.inputs().getFirst()) : replacement);
+                        Replacement.upTo(project.input().columns().size())));
+        return own.then(changesNothing ? Replacement.of(copy.inputs().getFirst()) : replacement);
     }
 
     /** Returns whether a node stores the rows of an input, or needs the same columns from all inputs. */

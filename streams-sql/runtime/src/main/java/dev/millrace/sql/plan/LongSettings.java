@@ -13,12 +13,18 @@ public final class LongSettings {
     static final int BYTES_MAX = 16 << 20;
 
     private static final int PLAIN_CHARACTERS_MAX = 300_000;
+    private static final int PLAIN_SQL_CHARACTERS_MAX = 500_000;
     private static final String COMPRESSED = "deflated-plan:";
 
     private LongSettings() {}
 
-    static boolean isPacked(String stored) {
+    public static boolean isPacked(String stored) {
         return stored.startsWith(COMPRESSED);
+    }
+
+    /** Users read their SQL in diffs and in the console, so it stays plain for longer. */
+    public static String packSql(String sql) {
+        return sql.length() <= PLAIN_SQL_CHARACTERS_MAX ? sql : pack(sql);
     }
 
     public static String pack(String json) {

@@ -1,6 +1,7 @@
 package dev.millrace.sql.plan;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,14 @@ public record QueryPlan(
         return tablesBelow(roots());
     }
 
-    /** Returns the tables with the columns that it takes to plan the same views again. */
+    /** Returns the tables with the columns that it takes to plan the same views again. A star needs their order, which the widest scan has. */
     public List<Table> tablesAsWritten() {
-        return written == null ? tables() : written;
+        return written != null
+                ? written
+                : tablesBelow(nodes().stream()
+                        .filter(Node.Scan.class::isInstance)
+                        .sorted(Comparator.comparingInt(scan -> -scan.columns().size()))
+                        .toList());
     }
 
     /** Does the same as {@link #tables} for some nodes. */

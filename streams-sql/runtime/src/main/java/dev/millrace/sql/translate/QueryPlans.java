@@ -77,13 +77,11 @@ public final class QueryPlans {
                     changes.retracts(query.root()));
             views.add(new QueryPlan.View(result, roots.get(views.size())));
         }
-        List<Table> written = draft.tables();
-        return new QueryPlan(
-                List.copyOf(views),
-                graceMs,
-                partitions,
-                QueryPlan.REVISION,
-                written.equals(QueryPlan.tablesBelow(roots)) ? null : written);
+        var plan = new QueryPlan(List.copyOf(views), graceMs, partitions);
+        List<Table> written = draft.tablesAsWritten();
+        return written.equals(plan.tablesAsWritten())
+                ? plan
+                : new QueryPlan(plan.views(), graceMs, partitions, QueryPlan.REVISION, written);
     }
 
     /** Returns the tables that a node of a plan reads, with only the columns that it needs itself. */

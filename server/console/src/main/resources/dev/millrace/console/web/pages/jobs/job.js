@@ -24,7 +24,7 @@ function Content({ details }) {
     <${Tabs} tabs=${[
       { id: 'overview', label: 'Overview', render: () => html`
         <${Overview} details=${details} />
-        ${sql && html`<${Section} title="Query"><${Code} text=${sql} /><//>`}` },
+        ${sql && html`<${Section} title="Query"><${Code} text=${sql.startsWith('deflated-') ? '-- It is too long to show.' : sql} /><//>`}` },
       { id: 'topology', label: 'Topology', render: tab(Topology) },
       { id: 'tasks', label: 'Tasks', render: tab(Tasks) },
       { id: 'stores', label: 'Stores', render: tab(Stores) },
