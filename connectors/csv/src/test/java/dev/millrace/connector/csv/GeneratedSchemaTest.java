@@ -25,6 +25,8 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GeneratedSchemaTest {
 
@@ -97,6 +99,14 @@ class GeneratedSchemaTest {
             write("a.csv", "id,note\n1,\n,\n2,\"\"\n");
             assertThat(values(read("csv.null.field.indicator", "EMPTY_SEPARATORS", "csv.skip.null.rows", "true")))
                     .containsExactly(asList(1L, null), List.of(2L, ""));
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"\n", "\r\n"})
+        void fills_short_rows_and_empty_lines_on_request(String lineEnd) throws IOException {
+            write("a.csv", "id,size\n1\n\n2,3\n".replace("\n", lineEnd));
+            assertThat(values(read("csv.fill.short.rows", "true")))
+                    .containsExactly(asList(1L, null), asList(null, null), List.of(2L, 3L));
         }
 
         @Test

@@ -52,7 +52,9 @@ public record CsvDialect(
         /** The apostrophe that guards a formula is dropped. */
         RESTORE_FORMULAS,
         /** A line of separators is no row, also if empty columns are null. */
-        SKIP_NULL_ROWS
+        SKIP_NULL_ROWS,
+        /** Missing columns at the end of a row are empty, and so an empty line is a row. */
+        FILL_SHORT_ROWS
     }
 
     /** Comma, double quotes, UTF-8. */

@@ -107,6 +107,9 @@ record FileHeader(
         } else {
             columns = config.header().names(null, false);
         }
+        if (dialect.leniencies().contains(CsvDialect.Leniency.FILL_SHORT_ROWS)) {
+            columns = new ColumnNames(columns.names(), 0, columns.isNumbered(), columns.isExact());
+        }
         return new FileHeader(file, config, start, dialect, columns, offset, linesBefore);
     }
 

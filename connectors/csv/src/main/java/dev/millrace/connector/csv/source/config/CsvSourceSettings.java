@@ -1,5 +1,8 @@
 package dev.millrace.connector.csv.source.config;
 
+import static dev.millrace.connector.csv.source.config.ParserSettings.flag;
+import static dev.millrace.connector.csv.source.config.ParserSettings.text;
+
 import dev.millrace.connector.storage.source.config.DeclaredFields;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.rows.connect.TypeNames;
@@ -23,6 +26,7 @@ public final class CsvSourceSettings {
     static final String ENCODING_ERRORS = "csv.encoding.errors";
     static final String SKIP_LINES = "csv.skip.lines";
     static final String IGNORE_BLANKS = "csv.ignore.leading.whitespace";
+    static final String FILL_SHORT_ROWS = "csv.fill.short.rows";
     public static final String NULL_INDICATOR = "csv.null.field.indicator";
     public static final String SKIP_NULL_ROWS = "csv.skip.null.rows";
     static final String NULL_VALUE = "csv.null.value";
@@ -68,18 +72,6 @@ public final class CsvSourceSettings {
                         "The separator of columns: a character, or its decimal code (9 is a tab). With auto it is detected in the first rows, "
                                 + "whether it is a comma, a semicolon, a tab or a vertical bar.")
                 .define(
-                        QUOTE,
-                        ConfigDef.Type.STRING,
-                        "\"",
-                        ConfigDef.Importance.LOW,
-                        "The quote: a character, or its decimal code; 0 for none.")
-                .define(
-                        ESCAPE,
-                        ConfigDef.Type.STRING,
-                        "0",
-                        ConfigDef.Importance.LOW,
-                        "The escape character, or its decimal code; 0 for none. A doubled quote needs none.")
-                .define(
                         CHARSET,
                         ConfigDef.Type.STRING,
                         "UTF-8",
@@ -102,13 +94,6 @@ public final class CsvSourceSettings {
                         "Physical lines at the beginning of each file that are no rows. When not set, titles above the header are "
                                 + "left out where they are clear.")
                 .define(
-                        IGNORE_BLANKS,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        ConfigDef.Importance.LOW,
-                        "Whether blanks around a column are dropped, also before its quote, as in 1, \"Lee, Ann\". Otherwise"
-                                + " they are part of its text.")
-                .define(
                         NULL_INDICATOR,
                         ConfigDef.Type.STRING,
                         "NEITHER",
@@ -117,42 +102,11 @@ public final class CsvSourceSettings {
                         "The empty columns that are null instead of empty text: NEITHER, EMPTY_SEPARATORS (those without"
                                 + " quotes), EMPTY_QUOTES or BOTH.")
                 .define(
-                        SKIP_NULL_ROWS,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        ConfigDef.Importance.LOW,
-                        "Whether a line of separators is left out even if csv.null.field.indicator makes its columns null.")
-                .define(
                         REQUIRED_COLUMNS,
                         ConfigDef.Type.LIST,
                         List.of(),
                         ConfigDef.Importance.LOW,
                         "Fields that the records must have under exactly these names, such as those that transforms read.")
-                .define(
-                        NULL_VALUE,
-                        ConfigDef.Type.STRING,
-                        null,
-                        ConfigDef.Importance.LOW,
-                        "Text that stands for null, such as \\N.")
-                .define(
-                        RESTORE_FORMULAS,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        ConfigDef.Importance.LOW,
-                        "Whether the apostrophe that the CSV sink puts before a formula is dropped.")
-                .define(
-                        DECIMAL,
-                        ConfigDef.Type.STRING,
-                        ".",
-                        ConfigDef.Importance.LOW,
-                        "The decimal separator of numbers: a character, or its decimal code.")
-                .define(
-                        THOUSANDS,
-                        ConfigDef.Type.STRING,
-                        "",
-                        ConfigDef.Importance.LOW,
-                        "The optional thousands separator of numbers: a character, or its decimal code. 32, a blank, includes"
-                                + " no-break spaces.")
                 .define(
                         ROW_MAX_BYTES,
                         ConfigDef.Type.INT,
@@ -173,18 +127,43 @@ public final class CsvSourceSettings {
                         ConfigDef.Importance.MEDIUM,
                         "Fields of the record's key. One field becomes a value, several become a struct.")
                 .define(
-                        TIMEZONE,
-                        ConfigDef.Type.STRING,
-                        "UTC",
-                        ConfigDef.Importance.LOW,
-                        "The time zone of times without one.")
-                .define(
                         FILE_BUFFER_BYTES,
                         ConfigDef.Type.INT,
                         256 * 1024,
                         ConfigDef.Range.between(1, ROW_BYTES_LIMIT),
                         ConfigDef.Importance.LOW,
                         "The size of the read buffer in bytes. It grows to the longest row.");
+        text(definition, QUOTE, "\"", "The quote: a character, or its decimal code; 0 for none.");
+        text(
+                definition,
+                ESCAPE,
+                "0",
+                "The escape character, or its decimal code; 0 for none. A doubled quote needs none.");
+        text(definition, NULL_VALUE, null, "Text that stands for null, such as \\N.");
+        text(definition, DECIMAL, ".", "The decimal separator of numbers: a character, or its decimal code.");
+        text(
+                definition,
+                THOUSANDS,
+                "",
+                "The optional thousands separator of numbers: a character, or its decimal code. 32, a blank, includes"
+                        + " no-break spaces.");
+        text(definition, TIMEZONE, "UTC", "The time zone of times without one.");
+        flag(
+                definition,
+                IGNORE_BLANKS,
+                "Whether blanks around a column are dropped, also before its quote, as in 1, \"Lee, Ann\". Otherwise they are part of its text.");
+        flag(
+                definition,
+                SKIP_NULL_ROWS,
+                "Whether a line of separators is left out even if csv.null.field.indicator makes its columns null.");
+        flag(
+                definition,
+                FILL_SHORT_ROWS,
+                "Whether a row with too few columns gets empty ones. An empty line is then a row too.");
+        flag(
+                definition,
+                RESTORE_FORMULAS,
+                "Whether the apostrophe that the CSV sink puts before a formula is dropped.");
         for (String name : DeclaredFields.names(properties)) {
             String prefix = "field." + name + ".";
             definition
@@ -215,31 +194,11 @@ public final class CsvSourceSettings {
                             null,
                             ConfigDef.Importance.MEDIUM,
                             "Whether the field may be null; an empty column then is, unless it is text. The default is true, but"
-                                    + " false for text, the key's fields and the record's time where the dialect has no nulls.")
-                    .define(
-                            prefix + "default",
-                            ConfigDef.Type.STRING,
-                            null,
-                            ConfigDef.Importance.LOW,
-                            "The value of an empty or missing column.")
-                    .define(
-                            prefix + "strip",
-                            ConfigDef.Type.STRING,
-                            "",
-                            ConfigDef.Importance.LOW,
-                            "Characters to take away around the text.")
-                    .define(
-                            prefix + "decimal",
-                            ConfigDef.Type.STRING,
-                            null,
-                            ConfigDef.Importance.LOW,
-                            "Replaces csv.decimal.char for this field.")
-                    .define(
-                            prefix + "thousands",
-                            ConfigDef.Type.STRING,
-                            null,
-                            ConfigDef.Importance.LOW,
-                            "Replaces csv.thousands.char for this field.");
+                                    + " false for text, the key's fields and the record's time where the dialect has no nulls.");
+            text(definition, prefix + "default", null, "The value of an empty or missing column.");
+            text(definition, prefix + "strip", "", "Characters to take away around the text.");
+            text(definition, prefix + "decimal", null, "Replaces csv.decimal.char for this field.");
+            text(definition, prefix + "thousands", null, "Replaces csv.thousands.char for this field.");
         }
         return definition;
     }

@@ -9,11 +9,21 @@ import dev.millrace.connector.support.SettingValues;
 import java.nio.charset.Charset;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** Reads the format of rows from the settings. */
 final class DialectSettings {
+
+    private static final Map<String, CsvDialect.Leniency> FLAGS = Map.of(
+            CsvSourceSettings.IGNORE_BLANKS, CsvDialect.Leniency.IGNORE_BLANKS,
+            ParserSettings.STRICT_QUOTES, CsvDialect.Leniency.DROP_UNQUOTED_TEXT,
+            ParserSettings.IGNORE_QUOTATIONS, CsvDialect.Leniency.SPLIT_QUOTED_TEXT,
+            ParserSettings.KEEP_CARRIAGE_RETURN, CsvDialect.Leniency.KEEP_CARRIAGE_RETURN,
+            CsvSourceSettings.RESTORE_FORMULAS, CsvDialect.Leniency.RESTORE_FORMULAS,
+            CsvSourceSettings.SKIP_NULL_ROWS, CsvDialect.Leniency.SKIP_NULL_ROWS,
+            CsvSourceSettings.FILL_SHORT_ROWS, CsvDialect.Leniency.FILL_SHORT_ROWS);
 
     private DialectSettings() {}
 
@@ -48,24 +58,7 @@ final class DialectSettings {
         if (settings.getString(CsvSourceSettings.ENCODING_ERRORS).equals(CsvSourceSettings.REPLACE)) {
             leniencies.add(CsvDialect.Leniency.REPLACE_BAD_BYTES);
         }
-        if (settings.getBoolean(CsvSourceSettings.IGNORE_BLANKS)) {
-            leniencies.add(CsvDialect.Leniency.IGNORE_BLANKS);
-        }
-        if (settings.getBoolean(ParserSettings.STRICT_QUOTES)) {
-            leniencies.add(CsvDialect.Leniency.DROP_UNQUOTED_TEXT);
-        }
-        if (settings.getBoolean(ParserSettings.IGNORE_QUOTATIONS)) {
-            leniencies.add(CsvDialect.Leniency.SPLIT_QUOTED_TEXT);
-        }
-        if (settings.getBoolean(ParserSettings.KEEP_CARRIAGE_RETURN)) {
-            leniencies.add(CsvDialect.Leniency.KEEP_CARRIAGE_RETURN);
-        }
-        if (settings.getBoolean(CsvSourceSettings.RESTORE_FORMULAS)) {
-            leniencies.add(CsvDialect.Leniency.RESTORE_FORMULAS);
-        }
-        if (settings.getBoolean(CsvSourceSettings.SKIP_NULL_ROWS)) {
-            leniencies.add(CsvDialect.Leniency.SKIP_NULL_ROWS);
-        }
+        FLAGS.keySet().stream().filter(settings::getBoolean).map(FLAGS::get).forEach(leniencies::add);
         return leniencies;
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
 import org.apache.kafka.common.config.ConfigDef;
+import org.jspecify.annotations.Nullable;
 
 /** The definitions of settings for files that were made for spooldir's parser. Names and meanings are those of spooldir. */
 final class ParserSettings {
@@ -28,7 +29,11 @@ final class ParserSettings {
         return definition;
     }
 
-    private static void flag(ConfigDef definition, String name, String documentation) {
+    static void flag(ConfigDef definition, String name, String documentation) {
         definition.define(name, ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.LOW, documentation);
+    }
+
+    static void text(ConfigDef definition, String name, @Nullable String usual, String documentation) {
+        definition.define(name, ConfigDef.Type.STRING, usual, ConfigDef.Importance.LOW, documentation);
     }
 }

@@ -1,5 +1,8 @@
 package dev.millrace.connector.csv.source.config;
 
+import static dev.millrace.connector.csv.source.config.ParserSettings.flag;
+import static dev.millrace.connector.csv.source.config.ParserSettings.text;
+
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -18,6 +21,18 @@ public final class SchemaSettings {
     private SchemaSettings() {}
 
     static ConfigDef define(ConfigDef definition) {
+        flag(
+                definition,
+                GENERATED_EXACT,
+                "With schema.generation.enabled, whether the types fit all files and keep all digits: decimals, and times finer than milliseconds.");
+        text(definition, GENERATED_KEY_NAME, null, "With schema.generation.enabled, the name of the key's schema.");
+        text(definition, GENERATED_VALUE_NAME, null, "With schema.generation.enabled, the name of the value's schema.");
+        text(
+                definition,
+                DATE_FORMATS,
+                null,
+                "Formats of dates and times for fields without a format, separated by commas. The first that fits is used, "
+                        + "and iso-8601 where none does.");
         return definition
                 .define(
                         VALUE_SCHEMA,
@@ -39,35 +54,10 @@ public final class SchemaSettings {
                         ConfigDef.Importance.MEDIUM,
                         "Whether fields without a type get the type that the first rows of the file have.")
                 .define(
-                        GENERATED_EXACT,
-                        ConfigDef.Type.BOOLEAN,
-                        false,
-                        ConfigDef.Importance.LOW,
-                        "With schema.generation.enabled, whether the types fit all files and keep all digits: decimals, and times finer than milliseconds.")
-                .define(
                         GENERATED_KEY_FIELDS,
                         ConfigDef.Type.LIST,
                         List.of(),
                         ConfigDef.Importance.LOW,
-                        "With schema.generation.enabled, the fields of the record's key, which is a struct.")
-                .define(
-                        GENERATED_KEY_NAME,
-                        ConfigDef.Type.STRING,
-                        null,
-                        ConfigDef.Importance.LOW,
-                        "With schema.generation.enabled, the name of the key's schema.")
-                .define(
-                        GENERATED_VALUE_NAME,
-                        ConfigDef.Type.STRING,
-                        null,
-                        ConfigDef.Importance.LOW,
-                        "With schema.generation.enabled, the name of the value's schema.")
-                .define(
-                        DATE_FORMATS,
-                        ConfigDef.Type.STRING,
-                        null,
-                        ConfigDef.Importance.LOW,
-                        "Formats of dates and times for fields without a format, separated by commas. The first that fits is used, "
-                                + "and iso-8601 where none does.");
+                        "With schema.generation.enabled, the fields of the record's key, which is a struct.");
     }
 }

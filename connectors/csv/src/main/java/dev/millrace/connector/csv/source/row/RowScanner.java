@@ -33,6 +33,7 @@ final class RowScanner {
     private final int escape;
     private final int rowBytesMax;
     private final boolean countsUtf16;
+    private final boolean keepsBlankRows;
     private final RowCells cells;
     private final LineSearch lines;
     /** Bytes that can be more than a character of a cell, outside and inside quotes. */
@@ -112,6 +113,7 @@ final class RowScanner {
         if (quote != CsvDialect.NONE) {
             endsQuotedRun[quote] = true;
         }
+        this.keepsBlankRows = dialect.leniencies().contains(CsvDialect.Leniency.FILL_SHORT_ROWS);
         isBlank[' '] = true;
         isBlank['\t'] = true;
         isBlank[DOS_END_OF_FILE] = true;
@@ -166,7 +168,7 @@ final class RowScanner {
                     rowEnd--;
                 }
             }
-            if (!isBlankRow()) {
+            if (keepsBlankRows || !isBlankRow()) {
                 return true;
             }
         }
