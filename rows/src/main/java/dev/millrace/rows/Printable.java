@@ -1,5 +1,6 @@
 package dev.millrace.rows;
 
+import java.util.Collection;
 import java.util.regex.Pattern;
 
 /** Makes text of databases and topics safe for messages: control characters could control a terminal or forge log lines. */
@@ -12,5 +13,11 @@ public final class Printable {
     /** Returns the text in one line, with a question mark for each control character. */
     public static String line(String text) {
         return CONTROL.matcher(text).replaceAll("?");
+    }
+
+    /** Returns the first names with commas between them, and the number of the others. */
+    public static String list(Collection<String> names, int max) {
+        return line(String.join(", ", names.stream().limit(max).toList()))
+                + (names.size() > max ? " and " + (names.size() - max) + " more" : "");
     }
 }

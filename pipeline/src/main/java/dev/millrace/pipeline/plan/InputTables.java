@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan;
 
 import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plugin.Ends;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.graph.ShortFormWords;
@@ -17,6 +18,7 @@ import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd.Use;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.SqlException;
@@ -31,6 +33,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,7 @@ final class InputTables {
     private final Collection<PlannedJob> javaJobs;
     private final Map<Place, List<DescribedTopic>> described = new HashMap<>();
     private @Nullable Map<String, Place> knownWriters;
+    private @Nullable List<String> collations;
 
     InputTables(Pipeline pipeline, Ends ends, Collection<PlannedJob> javaJobs, Descriptions descriptions) {
         this.pipeline = pipeline;
@@ -80,15 +85,28 @@ final class InputTables {
 
     /** Returns the name of each topic's table in its database, where the source tells it. */
     Map<String, String> origins() {
-        Map<String, String> origins = new HashMap<>();
-        for (QuerySource source : sources) {
-            for (DescribedTopic table : source.readsFiles() ? List.<DescribedTopic>of() : describe(source)) {
-                if (table.origin() != null) {
-                    origins.put(table.topic(), table.origin());
-                }
-            }
+        return sources.stream()
+                .filter(source -> !source.readsFiles())
+                .flatMap(source -> describe(source).stream())
+                .filter(table -> table.origin() != null)
+                .collect(Collectors.toMap(DescribedTopic::topic, DescribedTopic::origin, (_, last) -> last));
+    }
+
+    List<String> defaultCollations() {
+        if (collations == null) {
+            collations = sources.stream().flatMap(this::defaultCollation).toList();
         }
-        return origins;
+        return collations;
+    }
+
+    private Stream<String> defaultCollation(QuerySource source) {
+        try {
+            return source.end().traits(source.config()).contains(Trait.DATABASE)
+                    ? describe(source).stream().limit(1).flatMap(table -> Stream.ofNullable(table.collation()))
+                    : Stream.empty();
+        } catch (PipelineException unreachable) {
+            return Stream.empty(); // It stops only the queries that read its tables.
+        }
     }
 
     private List<String> topicsOf(QuerySource source) {

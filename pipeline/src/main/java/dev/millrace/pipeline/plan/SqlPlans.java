@@ -338,6 +338,11 @@ final class SqlPlans {
         }
 
         @Override
+        public List<String> defaultCollations() {
+            return inputs.defaultCollations();
+        }
+
+        @Override
         public List<UserFunction> functions(String name) {
             return code.functions().apply(name);
         }

@@ -21,19 +21,21 @@ import org.jspecify.annotations.Nullable;
  * @param columns empty if they are not known
  * @param key the columns of the records' keys; empty if the keys are no columns, and null for records without keys
  * @param origin the name of its table in the source, with the schema; null if it is not known
+ * @param collation the default of its database; null unless that is PostgreSQL
  */
 public record DescribedTopic(
         String topic,
         List<Column> columns,
         @Nullable List<String> key,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String origin) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String origin,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String collation) {
 
     public DescribedTopic(String topic, List<Column> columns, @Nullable List<String> key) {
-        this(topic, columns, key, null);
+        this(topic, columns, key, null, null);
     }
 
     public DescribedTopic from(@Nullable String table) {
-        return new DescribedTopic(topic, columns, key, table);
+        return new DescribedTopic(topic, columns, key, table, collation);
     }
 
     DescribedTopic collated(Map<String, String> collations) {
@@ -41,7 +43,7 @@ public record DescribedTopic(
                 .map(column ->
                         new Column(column.name(), column.type().collated(collations.get(column.name())), column.mark()))
                 .toList();
-        return new DescribedTopic(topic, own, key, origin);
+        return new DescribedTopic(topic, own, key, origin, collations.get(""));
     }
 
     /** Describes a table that a plan reads. The key may name other columns than those. */

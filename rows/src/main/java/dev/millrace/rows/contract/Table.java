@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param isMirrored whether a mirror keeps the topic equal to the table
  * @param untyped the columns whose types no value has shown
  * @param collations by column. That of MySQL is its name. That of PostgreSQL is its name and its locale, as in {@code default: en_US.UTF-8}
- *     or {@code caseless: und-u-ks-level2-x-icu nondeterministic}; one with ICU's custom rules ends in {@code with rules}
+ *     or {@code caseless: und-u-ks-level2-x-icu nondeterministic}; one with ICU's custom rules ends in {@code with rules}. The empty
+ *     name has the default of a PostgreSQL database
  */
 public record Table(
         @Nullable String name,

@@ -158,7 +158,8 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
                         .collations())
                 .containsEntry("a", "de-x-icu: de-x-icu")
                 .containsEntry("b", "Caseless: und-u-ks-level2-x-icu nondeterministic")
-                .containsEntry("c", "C: C");
+                .containsEntry("c", "C: C")
+                .hasEntrySatisfying("", ofDatabase -> assertThat(ofDatabase).startsWith("default: "));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.operate.replan;
 
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.sql.expression.Collations;
 import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.plan.UserFunction;
@@ -21,10 +22,12 @@ final class StoredCatalog implements Catalog {
     private final Map<String, String> origins = new HashMap<>();
     private final Map<String, String> models = new HashMap<>();
     private final List<String> names;
+    private final List<String> collations;
     private final Function<String, List<UserFunction>> functions;
 
     StoredCatalog(PlanFit fit, Function<String, List<UserFunction>> functions) {
         this.functions = functions;
+        this.collations = Collations.defaultsIn(fit.query().json());
         for (Table planned : fit.plan().tables()) {
             PlanFit.Input input = fit.inputOf(planned);
             DeployedPart writer = input.writer();
@@ -65,6 +68,11 @@ final class StoredCatalog implements Catalog {
     @Override
     public Optional<String> model(String relation) {
         return Optional.ofNullable(models.get(relation));
+    }
+
+    @Override
+    public List<String> defaultCollations() {
+        return collations;
     }
 
     @Override

@@ -35,9 +35,10 @@ class CollationsOnPostgresTest {
             "10",
             "");
 
-    private static final Tables TABLES = new Tables().with("people", """
+    private static final Tables TABLES =
+            new Tables().with("people", """
                     id int, name text COLLATE default: en-US-x-icu, code text COLLATE C: C,
-                    city text COLLATE caseless: und-u-ks-level2-x-icu nondeterministic""", true, "id");
+                    city text COLLATE caseless: und-u-ks-level2-x-icu nondeterministic""", true, "id").withDefaults("default: en-US-x-icu");
 
     private static Postgres postgres;
 

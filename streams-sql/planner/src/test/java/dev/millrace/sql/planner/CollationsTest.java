@@ -2,6 +2,7 @@ package dev.millrace.sql.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.sql.expression.Collations;
 import dev.millrace.sql.expression.InexactCollations;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
@@ -106,6 +107,58 @@ class CollationsTest {
             query.commit();
             assertThat(query.rows(Tables.RESULT)).containsExactly(List.of("köln ", 1L));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            default: en-x-icu | default: en-x-icu | true  |
+            default: C        | default: C.UTF-8  | false |
+            default: C        | default: en-x-icu | false | the collation C or en-x-icu is not followed
+            """)
+    void text_from_no_column_has_the_default_of_the_databases(
+            String one, String other, boolean usesIcu, String warning) {
+        QueryPlan plan = new Tables()
+                .withDefaults(one, other)
+                .with("documents", "id int, body jsonb", true, "id")
+                .plan("SELECT min(body ->> 'name') FROM documents");
+
+        assertThat(PlanJson.write(plan).contains("icu4j")).isEqualTo(usesIcu);
+        assertThat(InexactCollations.warnings(plan))
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(line -> line.contains(warning));
+    }
+
+    @Test
+    void text_of_a_file_gets_no_default_from_a_literal() {
+        QueryPlan plan = new Tables()
+                .withDefaults("default: en-x-icu")
+                .with("file", "name text", false)
+                .plan("SELECT max(name || '!') FROM file WHERE name < 'm'");
+
+        assertThat(PlanJson.write(plan)).doesNotContain("icu4j");
+    }
+
+    @Test
+    void a_stored_plan_tells_its_default() {
+        QueryPlan plan = new Tables()
+                .withDefaults("default: en-x-icu")
+                .with("ids", "id int", false)
+                .plan("SELECT 'a' AS a, 'b' AS b FROM ids");
+
+        assertThat(Collations.defaultsIn(PlanJson.write(plan))).containsExactly("default: en-x-icu");
+    }
+
+    @Test
+    void a_name_in_the_language_of_the_database_gets_a_warning() {
+        QueryPlan plan = new Tables()
+                .with("days", "d date", false)
+                .plan("SELECT to_char(d, 'TMMonth') AS a, to_char(d, '\"TMDay\" TMDD') AS b FROM days");
+
+        assertThat(InexactCollations.warnings(plan))
+                .singleElement()
+                .asString()
+                .contains("TMMonth", "English", "lc_time")
+                .doesNotContain("TMDD");
     }
 
     @Test

@@ -26,6 +26,7 @@ public final class Tables implements Catalog {
     public static final String STEP = "step";
 
     private final Map<String, Table> tables = new LinkedHashMap<>();
+    private List<String> defaultCollations = List.of();
 
     public Tables with(String name, String columns, boolean changing, String... key) {
         List<Column> parsed = Stream.of(columns.split(",\\s+"))
@@ -34,6 +35,17 @@ public final class Tables implements Catalog {
                 .toList();
         tables.put(name, new Table(name, name, parsed, List.of(key), changing));
         return this;
+    }
+
+    /** Takes the default collation of each database, as in {@code default: en-US-x-icu}. */
+    public Tables withDefaults(String... collations) {
+        defaultCollations = List.of(collations);
+        return this;
+    }
+
+    @Override
+    public List<String> defaultCollations() {
+        return defaultCollations;
     }
 
     private static SqlType type(String name) {

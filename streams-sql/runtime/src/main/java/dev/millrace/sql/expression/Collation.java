@@ -1,6 +1,8 @@
 package dev.millrace.sql.expression;
 
 import dev.millrace.sql.plan.SqlType;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,8 +36,8 @@ record Collation(String rules, boolean isDeterministic, boolean isExact) {
 
     /** @param described see {@link dev.millrace.rows.contract.Table#collations} */
     static Collation of(String described) {
-        String name = described.substring(described.indexOf(": ") + 1).strip();
-        Matcher icu = ICU.matcher(name.equals("unicode") ? "und-x-icu" : name);
+        String name = nameIn(described);
+        Matcher icu = ICU.matcher(name);
         Matcher locale = C_LIBRARY.matcher(name);
         if (CODE_POINTS.matcher(name).matches()) {
             return BINARY;
@@ -59,6 +61,16 @@ record Collation(String rules, boolean isDeterministic, boolean isExact) {
             return new Collation(padding + Collators.ICU + "und-u-ks-" + strength + caseLevel, false, false);
         }
         return new Collation(padding, false, name.matches("(utf8(mb[34])?|ascii)_bin"));
+    }
+
+    /** Returns the language by which ICU changes the case of whole texts. The others change each code point on its own. */
+    static Optional<Locale> languageOf(SqlType type) {
+        Matcher icu = ICU.matcher(nameIn(String.valueOf(type.collation())));
+        return icu.matches() ? Optional.of(Locale.of(icu.group(1).split("[-_@]", 2)[0])) : Optional.empty();
+    }
+
+    private static String nameIn(String described) {
+        return described.substring(described.indexOf(": ") + 1).strip().replaceFirst("^unicode$", "und-x-icu");
     }
 
     /** Returns whether a query may name a collation that none of its columns has. */

@@ -4,6 +4,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
+import dev.millrace.sql.plan.LongSettings;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +33,15 @@ public final class Collations {
     private Collations() {}
 
     /** @param columns those in scope, which may have a collation that their database defines */
-    public static Expression collate(Expression value, String name, List<Expression> columns) {
+    public static Expression collate(
+            Expression value, String name, List<Expression> columns, Supplier<Optional<String>> ofDatabase) {
         if (value.type().collated(name).equals(value.type().collated(null))) {
             throw SqlException.ofTypes(
                     "values of type " + Types.name(value.type()) + " have no collation: cast them to text");
         }
-        String collation = named(name + ": ", columns).orElse(name.equals("default") ? DEFAULT + "C" : name);
+        String collation = name.equals("default")
+                ? ofDatabase.get().orElse(DEFAULT + "C")
+                : named(name + ": ", columns).orElse(name);
         if (collation.equals(name) && !Collation.isKnown(name)) {
             throw new SqlException("the collation " + Printable.line(name)
                     + " is unknown: use that of a column, \"C\", or one of ICU such as \"en-US-x-icu\"");
@@ -44,14 +49,35 @@ public final class Collations {
         return new Call(COLLATE, List.of(value), value.type().collated(collation));
     }
 
-    /** Gives text that a call makes of other types, as {@code ->>} does, the default of the database that the columns are from. */
-    public static Expression withDefault(Expression value, Supplier<List<Expression>> columns) {
-        return value instanceof Call call && Types.element(call.type()).equals(Types.TEXT) && !readsText(call)
-                ? new Call(
-                        call.function(),
-                        call.arguments(),
-                        call.type().collated(named(DEFAULT, columns.get()).orElse(null)))
-                : value;
+    /** Gives the default to text that comes from no text column, such as a literal or the result of {@code ->>}. */
+    public static Expression withDefault(Expression value, Supplier<Optional<String>> collation) {
+        if (!Types.element(value.type()).equals(Types.TEXT) || readsText(value)) {
+            return value;
+        }
+        SqlType type = value.type().collated(collation.get().orElse(null));
+        return value instanceof Call call
+                ? new Call(call.function(), call.arguments(), type)
+                : Functions.cast(value, type);
+    }
+
+    /** Returns the default of the databases. If they differ, the columns in scope decide, or else it is one that gets a warning. */
+    public static Optional<String> defaultOf(List<String> ofDatabases, List<Expression> columns) {
+        return named(DEFAULT, columns)
+                .or(() -> ofDatabases.stream()
+                        .map(each -> Collation.of(each).isBinary() ? DEFAULT + "C" : each)
+                        .distinct()
+                        .reduce((one, other) -> one + " or " + other.substring(DEFAULT.length()))
+                        .filter(each -> !each.equals(DEFAULT + "C")));
+    }
+
+    /** Returns the defaults with which a stored plan was made. */
+    public static List<String> defaultsIn(String json) {
+        return Pattern.compile("\"collation\":\"(" + DEFAULT + "[^\"]+)")
+                .matcher(LongSettings.unpack(json))
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .toList();
     }
 
     private static boolean readsText(Expression value) {

@@ -1,5 +1,6 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.Printable;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the results of a plan that depend on a collation which it does not follow exactly. */
+/** Finds the results of a plan that depend on a collation which it does not follow exactly, or on the database's language. */
 public final class InexactCollations {
 
     /** These search by code points, and so miss what a nondeterministic collation takes for equal. */
@@ -39,10 +40,7 @@ public final class InexactCollations {
         plan.views().forEach(view -> search.visit(view.root(), view.result().name()));
         return search.places.entrySet().stream()
                 .map(found -> "the result for "
-                        + String.join(
-                                ", ",
-                                found.getValue().stream().limit(LISTED_MAX).toList())
-                        + (found.getValue().size() > LISTED_MAX ? " and others" : "")
+                        + Printable.list(found.getValue(), LISTED_MAX)
                         + " may differ from the database's, since " + found.getKey())
                 .toList();
     }
@@ -79,9 +77,14 @@ public final class InexactCollations {
         Collation collation = Collation.of(first.type());
         if (Set.of(ComparisonKeys.KEY, ComparisonKeys.KEY_AND_VALUE).contains(call.function())
                 && !collation.isExact()) {
-            note(first, collation.hasRules() ? "is followed only approximately" : "is not followed", read, view);
+            noteCollation(
+                    first, collation.hasRules() ? "is followed only approximately" : "is not followed", read, view);
         } else if (SEARCHES.contains(call.function())) {
             call.arguments().forEach(text -> noteSearch(text, call.function(), read, view));
+        } else if (call.function().matches("to_(char|date|timestamp)")
+                && call.arguments().getLast() instanceof Expression.Literal format
+                && TimeFormat.isTranslated(String.valueOf(format.text()))) {
+            note(call, "TM gives English names, whatever its lc_time is; write FM if you want those", read, view);
         }
         call.arguments().forEach(argument -> visit(argument, read, view));
     }
@@ -90,18 +93,22 @@ public final class InexactCollations {
         Collation collation = Collation.of(text.type());
         // A collation of MySQL that only pads does not do so in a search.
         if (!collation.isDeterministic() && !collation.equals(Collation.PADDED)) {
-            note(text, "is not followed by " + use, read, view);
+            noteCollation(text, "is not followed by " + use, read, view);
         }
     }
 
-    private void note(Expression text, String failure, List<Column> read, String view) {
+    private void noteCollation(Expression text, String failure, List<Column> read, String view) {
         if (!Evaluators.isConstant(text)) {
             String collation =
                     String.valueOf(Types.element(text.type()).collation()).replaceFirst(".*: ", "");
             String end = "the collation " + collation + " " + failure
                     + "; choose the rule yourself, as with COLLATE \"C\" or COLLATE \"en-US-x-icu\" behind the value";
-            places.computeIfAbsent(end, same -> new LinkedHashSet<>())
-                    .add(ExpressionText.of(text, read) + " in view " + view);
+            note(text, end, read, view);
         }
+    }
+
+    private void note(Expression value, String end, List<Column> read, String view) {
+        places.computeIfAbsent(end, _ -> new LinkedHashSet<>())
+                .add(ExpressionText.of(value, read) + " in view " + view);
     }
 }

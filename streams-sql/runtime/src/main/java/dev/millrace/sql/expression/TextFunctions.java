@@ -33,8 +33,7 @@ final class TextFunctions {
             case "length", "char_length", "character_length" ->
                 is.one("text: int", TextFunctions::length).one("bytea: int", (byte[] bytes) -> bytes.length);
             case "octet_length" -> is.one("text: int; bytea: int", value -> bytes(value).length);
-            case "lower" -> is.one("text: text", TextFunctions::lower);
-            case "upper" -> is.one("text: text", (String text) -> map(text, Character::toUpperCase));
+            case "lower", "upper" -> is.form("text: text", call -> call.one(casing(call, name.equals("upper"))));
             case "initcap" -> is.one("text: text", TextFunctions::initcap);
             case "substring", "substr" ->
                 is.two("text, int: text", (String text, Long from) -> slice(text, from - 1, text.length()))
@@ -79,6 +78,13 @@ final class TextFunctions {
 
     static String lower(String text) {
         return map(text, Character::toLowerCase);
+    }
+
+    private static Binding.Unary<String> casing(Binding call, boolean isUpper) {
+        return Collation.languageOf(call.resultType())
+                .<Binding.Unary<String>>map(
+                        language -> text -> isUpper ? text.toUpperCase(language) : text.toLowerCase(language))
+                .orElse(text -> isUpper ? map(text, Character::toUpperCase) : lower(text));
     }
 
     /** Replaces each code point on its own, and drops it for a negative one. */

@@ -29,13 +29,11 @@ final class TimeFormat {
                     + "MI|MM|MONTH|MON|MS|OF|PM|Q|RM|SSSSS?|SS|TZ[HM]?|US|WW|W|Y,YYY|Y{1,4}";
 
     /** The groups are the prefix, the keyword with its suffix, quoted text, and any other character. */
-    private static final Pattern TOKEN = Pattern.compile("(?s)(FM|fm)?(TM|tm|(?:Day|Dy|Month|Mon|" + KEYWORDS + "|"
-            + KEYWORDS.toLowerCase(Locale.ROOT) + ")(?:TH|th|SP)?)|\"([^\"\\\\]*)\"|(?:FM|fm)?(.)");
+    private static final Pattern TOKEN = Pattern.compile("(?s)(FM|fm|TM|tm)?((?:Day|Dy|Month|Mon|" + KEYWORDS + "|"
+            + KEYWORDS.toLowerCase(Locale.ROOT) + ")(?:TH|th|SP)?)|\"([^\"\\\\]*)\"|(?:FM|fm|TM|tm)?(.)");
 
     private static final Set<String> READABLE =
             Set.of("YYYY YY MM MON MONTH DD HH24 HH12 HH MI SS MS US AM PM".split(" "));
-    private static final Text UNSUPPORTED =
-            Text.withRemedy("is a format with an unsupported part", HelpPage.SQL_FUNCTIONS.advice());
     private static final String MISMATCH = "does not match the format";
     private static final int NAME_WIDTH = 9;
 
@@ -47,13 +45,19 @@ final class TimeFormat {
         List<Function<LocalDateTime, String>> parts = new ArrayList<>();
         for (MatchResult token : TOKEN.matcher(format).results().toList()) {
             String text = literal(token);
-            parts.add(text != null ? time -> text : part(token.group(2), token.group(1) == null, zone));
+            boolean pads = token.group(1) == null || token.group().matches("(?i)TM(?!MONTH|DAY).*");
+            parts.add(text != null ? time -> text : part(token.group(2), pads, zone));
         }
         return time -> {
             StringBuilder text = new StringBuilder();
             parts.forEach(part -> text.append(part.apply(time)));
             return Operands.isInfinite(time) || parts.isEmpty() ? null : text.toString();
         };
+    }
+
+    /** Returns whether a format asks for names in the language of the database's {@code lc_time}. They are English here. */
+    static boolean isTranslated(String format) {
+        return TOKEN.matcher(format).results().anyMatch(token -> token.group().matches("(?i)TM(MON|MONTH|DAY|DY)"));
     }
 
     /** The text must have each part of the format, and nothing else. */
@@ -72,7 +76,8 @@ final class TimeFormat {
                 continue;
             }
             String keyword = token.group(2).toUpperCase(Locale.ROOT);
-            Operands.require(READABLE.contains(keyword) && !keywords.contains(keyword), UNSUPPORTED);
+            Operands.require(READABLE.contains(keyword), unsupported(keyword));
+            Operands.require(!keywords.contains(keyword), "has the pattern " + keyword + " twice", "remove one");
             keywords.add(keyword);
             regex.append(
                     switch (keyword) {
@@ -114,7 +119,7 @@ final class TimeFormat {
     }
 
     private static @Nullable String literal(MatchResult token) throws ValueException {
-        Operands.require(!"\"".equals(token.group(4)) && !"\\".equals(token.group(4)), UNSUPPORTED);
+        Operands.require(!"\"".equals(token.group(4)) && !"\\".equals(token.group(4)), unsupported(token.group()));
         return token.group(3) != null ? token.group(3) : token.group(4);
     }
 
@@ -155,7 +160,6 @@ final class TimeFormat {
         return switch (keyword) {
             case "YYYY" -> new Digits(ChronoField.YEAR_OF_ERA, 4);
             case "YY" -> new Digits(ChronoField.YEAR_OF_ERA, 2);
-
             case "Q" -> new Digits(IsoFields.QUARTER_OF_YEAR, 1);
             case "MM" -> new Digits(ChronoField.MONTH_OF_YEAR, 2);
             case "IW" -> new Digits(IsoFields.WEEK_OF_WEEK_BASED_YEAR, 2);
@@ -170,7 +174,11 @@ final class TimeFormat {
             case "SS" -> new Digits(ChronoField.SECOND_OF_MINUTE, 2);
             case "MS" -> new Digits(ChronoField.MILLI_OF_SECOND, 3);
             case "US" -> new Digits(ChronoField.MICRO_OF_SECOND, 6);
-            default -> throw new ValueException(UNSUPPORTED);
+            default -> throw new ValueException(unsupported(keyword));
         };
+    }
+
+    private static Text unsupported(String pattern) {
+        return Text.withRemedy("has the unsupported pattern " + pattern, HelpPage.SQL_FUNCTIONS.advice());
     }
 }

@@ -19,6 +19,11 @@ public interface Catalog {
         return Optional.empty();
     }
 
+    /** Returns the default collations of the databases that the tables come from. */
+    default List<String> defaultCollations() {
+        return List.of();
+    }
+
     /**
      * Describes one of them. That may take long, and is only done for the tables that a query names.
      *

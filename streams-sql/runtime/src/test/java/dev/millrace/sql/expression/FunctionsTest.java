@@ -73,7 +73,9 @@ class FunctionsTest {
         assertRefused(() -> call("~", column("text"), "(a"), "an argument of ~ is no valid regular expression");
         assertRefused(() -> call("~", column("text"), "((a{99}){99}){99}"), "an argument of ~ is a pattern of more");
         assertRefused(() -> call("extract", "hour", column("date")), "an argument of extract is no supported unit");
-        assertRefused(() -> call("to_char", column("date"), "DDth"), "an argument of to_char is a format with");
+        assertRefused(
+                () -> call("to_char", column("date"), "DDth"),
+                "an argument of to_char has the unsupported pattern DDTH");
     }
 
     @Test

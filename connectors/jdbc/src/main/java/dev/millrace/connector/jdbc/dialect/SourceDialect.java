@@ -109,7 +109,7 @@ public interface SourceDialect {
 
     /**
      * Returns a query for the {@linkplain dev.millrace.rows.contract.Table#collations collation} of each of a relation's columns, that reads
-     * no row; or null. Its cells are in the order of the columns, and null for those without a collation.
+     * no row; or null. Its first cell has the database's default, and those of the columns follow. Each may be null.
      *
      * @param from a FROM clause that gives the relation this alias
      */

@@ -139,7 +139,7 @@ record MySqlSourceDialect(SqlTypes types) implements SourceDialect {
 
     @Override
     public String collationsQuery(List<String> columns, String from, String alias) {
-        return "SELECT COLLATION(%s) FROM (SELECT 1) one LEFT JOIN (SELECT %s %s LIMIT 0) %s ON FALSE"
+        return "SELECT NULL, COLLATION(%s) FROM (SELECT 1) one LEFT JOIN (SELECT %s %s LIMIT 0) %s ON FALSE"
                 .formatted(String.join("), COLLATION(", columns), String.join(", ", columns), from, alias);
     }
 

@@ -180,7 +180,7 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
                 WHERE NOT (typtype = 'd' OR (typelem <> 0 AND typlen < 0)) ORDER BY place""".formatted(from, alias, String.join("), pg_typeof(", columns));
     }
 
-    /** The columns of the catalogs differ between versions, so they are read as JSON. A default that sorts by code points is no collation. */
+    /** The columns of the catalogs differ between versions, so they are read as JSON. A column gets no default that sorts by code points. */
     @Override
     public String collationsQuery(List<String> columns, String from, String alias) {
         return """
@@ -195,9 +195,9 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
                       ELSE coalesce(j ->> 'collcollate', j ->> 'datcollate') END) l (locale)
                   WHERE strpos(u.name, c.collname) > 0
                     AND u.name = CASE WHEN pg_collation_is_visible(c.oid) THEN '' ELSE c.collnamespace::regnamespace || '.' END || quote_ident(c.collname)
-                    AND c.collencoding IN (-1, d.encoding) AND NOT (c.collprovider = 'd' AND l.locale ~* '^(C|POSIX|C[.]UTF-{0,1}8)$')
+                    AND c.collencoding IN (-1, d.encoding) AND NOT (u.place > 1 AND c.collprovider = 'd' AND l.locale ~* '^(C|POSIX|C[.]UTF-{0,1}8)$')
                   LIMIT 1)
-                FROM unnest((SELECT ARRAY[pg_collation_for(%s::text)] COLLATE "C" FROM (SELECT) one LEFT JOIN (SELECT %s %s) %s ON FALSE))
+                FROM unnest((SELECT ARRAY[pg_collation_for(''::text), pg_collation_for(%s::text)] COLLATE "C" FROM (SELECT) one LEFT JOIN (SELECT %s %s) %s ON FALSE))
                   WITH ORDINALITY u (name, place)
                 ORDER BY u.place""".formatted(
                         String.join("::text), pg_collation_for(", columns), String.join(", ", columns), from, alias);

@@ -39,6 +39,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -82,7 +83,7 @@ final class Block {
     }
 
     Expression value(Term term) {
-        Expression value = replace(bind(term), groups);
+        Expression value = replace(collated(bind(term)), groups);
         requireGrouped(references(List.of(value)), term);
         return value;
     }
@@ -191,7 +192,7 @@ final class Block {
             operands.add(bind(operand));
         }
         guards = outer;
-        return operands;
+        return operands.stream().allMatch(Literal.class::isInstance) ? map(operands, this::collated) : operands;
     }
 
     private static List<Expression> guardsAfter(Term term, List<Expression> earlier) {
@@ -220,20 +221,18 @@ final class Block {
             throw Variables.tooLarge().at(term.line());
         }
         Expression known = bound.get(term);
-        Expression value = known != null
-                ? known
-                : at(
-                        term.line(),
-                        () -> term instanceof Term.Name name ? column(name) : withCollation(term, compute(term)));
+        Expression value = known != null ? known : at(term.line(), () -> compute(term));
         depth--;
-        return value;
+        // A literal takes the collation of the text that it meets, even if that has none.
+        return term instanceof Term.Call && known == null && !(value instanceof Literal) ? collated(value) : value;
     }
 
-    /** A column that a star stands for has its collation already. */
-    private Expression withCollation(Term term, Expression value) {
-        return term instanceof Term.Value
-                ? value
-                : Collations.withDefault(value, () -> map(scope.fields(), Field::value));
+    Expression collated(Expression value) {
+        return Collations.withDefault(value, this::defaultCollation);
+    }
+
+    private Optional<String> defaultCollation() {
+        return Collations.defaultOf(queries.catalog.defaultCollations(), map(scope.fields(), Field::value));
     }
 
     private Expression column(Term.Name name) {
@@ -251,7 +250,9 @@ final class Block {
     }
 
     private Expression compute(Term term) {
-        if (term instanceof Term.Value value) {
+        if (term instanceof Term.Name name) {
+            return column(name);
+        } else if (term instanceof Term.Value value) {
             return value.expression();
         } else if (term instanceof Term.Subquery || term.is("EXISTS") || term.is("ANY") || term.is("ARRAY_QUERY")) {
             return new Subqueries(this).value(term);
@@ -264,7 +265,11 @@ final class Block {
             return Casts.of(
                     isEmptyArray ? new Literal("{}", SqlType.of(ValueType.STRING)) : bind(term.operand(0)), type);
         } else if (term.is("COLLATE")) {
-            return Collations.collate(bind(term.operand(0)), term.operand(1).text(), map(scope.fields(), Field::value));
+            return Collations.collate(
+                    bind(term.operand(0)),
+                    term.operand(1).text(),
+                    map(scope.fields(), Field::value),
+                    this::defaultCollation);
         } else if (term.is("field") && term.operands().size() == 2) {
             return Scope.member(bind(term.operand(0)), term.operand(1).text()).value();
         }

@@ -4,6 +4,7 @@ import static dev.millrace.sql.planner.algebra.Expressions.map;
 import static dev.millrace.sql.planner.algebra.Expressions.only;
 
 import dev.millrace.rows.NearestName;
+import dev.millrace.rows.Printable;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.planner.syntax.Term;
 import java.util.Collection;
@@ -13,7 +14,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +57,9 @@ final class Names {
      */
     static List<String> inSchema(
             String written, List<String> tables, boolean namesSource, Function<String, String> originOf) {
-        List<String> parts = List.of(written.split("\\.", -1));
-        if (parts.size() < 2 || parts.size() > 3) {
-            return List.of();
-        }
-        String table = parts.get(parts.size() - 1);
+        // A table's own name may have dots.
+        List<String> parts = List.of(written.split("\\.", 3));
+        String table = parts.getLast();
         String qualified = parts.get(parts.size() - 2) + "." + table;
         Predicate<String> isOfSource = name -> name.startsWith(parts.get(0) + ".");
         List<String> candidates = tables.stream()
@@ -75,12 +73,9 @@ final class Names {
     static SqlException unknown(String thing, String written, Collection<String> known) {
         List<String> names =
                 known.stream().filter(name -> !name.isEmpty()).distinct().toList();
-        String listed = names.stream()
-                .limit(LISTED_MAX)
-                .collect(Collectors.joining(", ", ": use one of ", names.size() > LISTED_MAX ? ", ..." : ""));
         String hint = NearestName.of(written, names)
                 .map(near -> " (did you mean '" + near + "'?)")
-                .orElse(names.isEmpty() ? "" : listed);
+                .orElse(names.isEmpty() ? "" : ": use one of " + Printable.list(names, LISTED_MAX));
         return new SqlException("no " + thing + " '" + written + "'" + hint);
     }
 

@@ -50,7 +50,8 @@ record TableFunctions(From from) {
                 && (values.size() != 1 || values.get(0).type().kind() != ValueType.ARRAY)) {
             throw new SqlException("unnest takes one array: for JSON, use jsonb_array_elements");
         }
-        Expression array = function.equals("unnest") ? values.get(0) : Functions.elements(function, values);
+        Expression array =
+                function.equals("unnest") ? values.get(0) : block.collated(Functions.elements(function, values));
         Variables variables = block.queries.variables;
         List<Reference> added = List.of(
                 variables.create(function, array.type().members().get(0).type()),
@@ -80,6 +81,7 @@ record TableFunctions(From from) {
         List<Field> fields = element.type().kind() == ValueType.STRUCT
                 ? map(element.type().members(), member -> Scope.member(element, member.name()))
                 : List.of(new Field(function.contains("_array_elements") ? JSON_ELEMENT : name, element));
+        fields = map(fields, field -> field.with(block.collated(field.value())));
         if (operands.size() < term.operands().size()) {
             fields = concat(fields, List.of(new Field("ordinality", added.get(1))));
         }

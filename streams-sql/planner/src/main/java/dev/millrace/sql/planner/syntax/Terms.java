@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
@@ -208,8 +207,9 @@ public final class Terms {
             case "BETWEEN SYMMETRIC" ->
                 call("or", between(first, term.operand(1), last), between(first, last, term.operand(1)));
             case "IN" -> in(first, last);
-            case "=" -> equal(first, last);
-            case "<>" -> first.is("ROW") ? call("not", equal(first, last)) : PrintedTerms.comparison("<>", first, last);
+            case "=", "<", "<=", ">", ">=" -> compare(term.function(), first, last);
+            case "<>" ->
+                first.is("ROW") ? call("not", compare("=", first, last)) : PrintedTerms.comparison("<>", first, last);
             case "NOT" -> PrintedTerms.negation(term);
             case "SIMILAR TO" -> new Term.Call("similar", term.operands(), term.line());
             default ->
@@ -220,7 +220,7 @@ public final class Terms {
     }
 
     private static Term between(Term value, Term low, Term high) {
-        return call("and", call(">=", value, low), call("<=", value, high));
+        return call("and", compare(">=", value, low), compare("<=", value, high));
     }
 
     private static Term in(Term value, Term set) {
@@ -230,7 +230,9 @@ public final class Terms {
         return value.is("ROW")
                 ? new Term.Call(
                         "or",
-                        set.operands().stream().map(row -> equal(value, row)).toList(),
+                        set.operands().stream()
+                                .map(row -> compare("=", value, row))
+                                .toList(),
                         value.line())
                 : new Term.Call(
                         "in",
@@ -238,18 +240,25 @@ public final class Terms {
                         value.line());
     }
 
-    private static Term equal(Term left, Term right) {
+    /** Two rows are compared value by value. The first pair that is not equal decides their order. */
+    private static Term compare(String operator, Term left, Term right) {
+        List<Term> values = left.operands();
         if (!left.is("ROW")
                 || !right.is("ROW")
-                || left.members().size() != right.members().size()) {
-            return PrintedTerms.comparison("=", left, right);
+                || values.size() != right.operands().size()) {
+            return operator.equals("=") ? PrintedTerms.comparison("=", left, right) : call(operator, left, right);
         }
-        return new Term.Call(
-                "and",
-                IntStream.range(0, left.members().size())
-                        .mapToObj(at -> call("=", left.operand(at), right.operand(at)))
-                        .toList(),
-                left.line());
+        List<Term> ties = new ArrayList<>();
+        List<Term> outcomes = new ArrayList<>();
+        for (int at = 0; at < values.size(); at++) {
+            ties.add(call(
+                    at == values.size() - 1 ? operator : operator.substring(0, 1), values.get(at), right.operand(at)));
+            outcomes.add(new Term.Call("and", List.copyOf(ties), left.line()));
+            ties.set(at, call("=", values.get(at), right.operand(at)));
+        }
+        return operator.equals("=")
+                ? new Term.Call("and", ties, left.line())
+                : new Term.Call("or", outcomes, left.line());
     }
 
     /** Returns operands with one OPERATOR between each two of them. */

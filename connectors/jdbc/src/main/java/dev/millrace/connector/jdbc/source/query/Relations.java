@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -187,7 +188,8 @@ public record Relations(Session session, Dialect dialect) {
                 ? Map.of()
                 : session.query(Sql.of(query), rows -> {
                     Map<String, String> collations = new HashMap<>();
-                    Iterator<String> names = columns.iterator();
+                    Iterator<String> names =
+                            Stream.concat(Stream.of(""), columns.stream()).iterator();
                     while (rows.next()) {
                         for (int cell = 1; cell <= rows.getMetaData().getColumnCount(); cell++) {
                             collations.put(names.next(), rows.getString(cell));
