@@ -3,10 +3,18 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.sql.plan.Node;
+import dev.millrace.sql.plan.PlanJson;
+import dev.millrace.sql.plan.QueryPlan;
+import dev.millrace.sql.plan.Table;
+import dev.millrace.sql.translate.QueryPlans;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -36,6 +44,8 @@ class QueriesIT {
             sinks:
               report: {url: "jdbc:sqlite:report.db", from: views}
             """;
+
+    private static final String REVISION = ",\\\\?\"revision\\\\?\":1";
 
     @TempDir
     Path folder;
@@ -109,6 +119,22 @@ class QueriesIT {
                     change();
                 }
             }
+        }
+    }
+
+    @Test
+    void describe_shows_the_largest_stores_with_their_views() throws IOException {
+        createShop();
+        try (var server = new LocalServer(folder)) {
+            server.run("apply " + folder.resolve("pipeline.yaml"));
+
+            for (String name : List.of("shop", "shop-views")) {
+                await().untilAsserted(() -> assertThat(server.run("describe " + name))
+                        .containsPattern(
+                                "largest stores +size +for\n[ -]+\n( +shop-views-\\S+-changelog +[\\d.]+ k?B +\\w.*\n){5}(?! +shop-views-)")
+                        .containsPattern("-table-\\d-changelog .* amounts, totals\n"));
+            }
+            assertThat(server.run("describe shop-report")).doesNotContain("largest stores");
         }
     }
 
@@ -198,6 +224,67 @@ class QueriesIT {
                     .containsOnlyOnce("check free_orders has"));
             server.run("verify shop");
         }
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void recompute_gives_a_deployed_job_of_an_earlier_release_the_plan_of_this_one() throws IOException {
+        createShop();
+        // Only the plan tells the order of a file's columns.
+        Files.writeString(folder.resolve("codes.csv"), "code,label\n1,a\n");
+        Files.writeString(
+                folder.resolve("pipeline.yaml"), PIPELINE.replace("jobs:", "  codes: {path: codes.csv}\njobs:"));
+        Files.writeString(
+                folder.resolve("views.sql"),
+                "CREATE VIEW labels AS SELECT label FROM codes; CREATE VIEW whole AS SELECT * FROM codes;",
+                StandardOpenOption.APPEND);
+        try (var server = new LocalServer(folder)) {
+            server.run("apply " + folder.resolve("pipeline.yaml"));
+            Map<String, String> config = new HashMap<>(server.connectWorker().config("shop-views"));
+            String plan = config.get(SqlJob.PLAN_SETTING);
+            config.put("name", "shop-views");
+            config.put(SqlJob.PLAN_SETTING, SqlJob.json(withOwnScans(PlanJson.read(plan))));
+            server.connectWorker().put("shop-views", config);
+            assertThat(server.connectWorker().config("shop-views")).doesNotContainEntry(SqlJob.PLAN_SETTING, plan);
+
+            server.run("recompute shop-views --yes");
+
+            assertThat(server.connectWorker().config("shop-views")).containsEntry(SqlJob.PLAN_SETTING, plan);
+            await().untilAsserted(this::assertTargetEqualsTheDatabasesAnswer);
+        }
+    }
+
+    @Test
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
+    void recompute_gives_a_run_of_an_earlier_release_the_plan_of_this_one() throws IOException {
+        createShop();
+        Files.writeString(folder.resolve("pipeline.yaml"), PIPELINE.replace(", follow: true, every: 1ms", ""));
+        terminal.run("bin/millrace run pipeline.yaml");
+        Path kept = folder.resolve("data/shop/.millrace-descriptions");
+        Files.writeString(kept, ofEarlierRelease(Files.readString(kept)));
+
+        terminal.run("bin/millrace recompute pipeline.yaml --yes");
+
+        assertThat(kept).content().containsPattern(REVISION);
+        assertTargetEqualsTheDatabasesAnswer();
+    }
+
+    /** Returns a plan of the first revision, in which each view of the file has a scan of its own. */
+    private static QueryPlan withOwnScans(QueryPlan plan) {
+        List<QueryPlan.View> views = new ArrayList<>();
+        for (QueryPlan.View view : plan.views()) {
+            Table read = QueryPlans.tablesOf(view.root()).getFirst();
+            Node root = read.topic().equals("codes")
+                    ? new Node.Scan(read.withColumns(view.result().columns()))
+                    : view.root();
+            views.add(new QueryPlan.View(view.result(), root));
+        }
+        return new QueryPlan(views, null, 1, 0, null);
+    }
+
+    private static String ofEarlierRelease(String plan) {
+        assertThat(plan).containsPattern(REVISION);
+        return plan.replaceAll(REVISION, "");
     }
 
     @Test
@@ -328,6 +415,23 @@ class QueriesIT {
         assertThat(terminal.run(readme.command("bin/millrace run .*")))
                 .contains(readme.outputs().get(0), readme.outputs().get(1))
                 .doesNotContain("failing");
+    }
+
+    @Test
+    void a_run_loads_the_models_and_fails_if_it_skips_a_test_with_the_severity_error() throws IOException {
+        Path example = terminal.resolve("examples/dbt-project");
+        for (String name :
+                List.of("pipeline.yaml", "orders.csv", "customers.csv", "seeds/regions.csv", "target/manifest.json")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            String text = Files.readString(example.resolve(name));
+            Files.writeString(
+                    folder.resolve(name), text.replace("\"warn\"", "\"error\"").replace("amount = 0", "odd(id)"));
+        }
+
+        assertThat(terminal.run(1, "bin/millrace run pipeline.yaml"))
+                .contains(Readme.of(example).outputs().getFirst())
+                .containsOnlyOnce("free_orders")
+                .contains("millrace: skipped tests have the severity error");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.expression.InexactCollations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,6 +74,14 @@ public record Plan(
                     .forEach(warning -> all.add(Diagnostic.warning(job.config().connector(), warning)));
         }
         return all;
+    }
+
+    /** Returns the warnings that keep a run from passing, since it lacks checks. */
+    public List<String> doubts() {
+        return declaration.warnings().stream()
+                .filter(warning -> warning.problem().code() == Code.UNVERIFIED)
+                .map(Diagnostic::message)
+                .toList();
     }
 
     /** Returns the configs by name. */

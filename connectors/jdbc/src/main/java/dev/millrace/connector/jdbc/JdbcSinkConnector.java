@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.sink.config.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.config.SinkSettings;
 import dev.millrace.connector.jdbc.sink.verify.JdbcTarget;
 import dev.millrace.connector.jdbc.sink.verify.TargetCheck;
+import dev.millrace.connector.support.CheckedSink;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.history.History;
 import dev.millrace.rows.connect.history.HistoryTarget;
@@ -14,7 +15,6 @@ import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSink;
 import dev.millrace.rows.contract.problem.Problem;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,17 +22,14 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as rows of a database's tables. */
-public class JdbcSinkConnector extends SinkConnector implements TableSink, TableConsumer {
+public class JdbcSinkConnector extends CheckedSink implements TableSink, TableConsumer {
 
     private final Translation translation;
-    private Map<String, String> properties = Map.of();
 
     public JdbcSinkConnector() {
         this(Translation.none(SinkSettings.DEFINITION));
@@ -58,25 +55,12 @@ public class JdbcSinkConnector extends SinkConnector implements TableSink, Table
         return translation.validate(settings, TargetCheck::run);
     }
 
-    /**
-     * Checks the settings.
-     *
-     * @throws ConfigException in one line, when one is wrong
-     */
     @Override
-    public void start(Map<String, String> settings) {
+    protected Map<String, String> checked(Map<String, String> settings) {
         Map<String, String> own = translation.applyAndWarn(settings);
         new JdbcSinkConfig(own).offsetsTable();
-        properties = Map.copyOf(own);
+        return own;
     }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
-
-    @Override
-    public void stop() {}
 
     /** Changes the offsets in the database too, because they override the worker's. */
     @Override

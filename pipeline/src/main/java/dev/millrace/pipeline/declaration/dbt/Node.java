@@ -28,10 +28,6 @@ record Node(JsonNode json) {
         return get("resource_type").equals(type);
     }
 
-    boolean isEphemeral() {
-        return config("materialized").asText().equals("ephemeral");
-    }
-
     boolean hasHooks() {
         return !config("pre-hook").isEmpty()
                 || !config("post-hook").isEmpty()
@@ -72,8 +68,8 @@ record Node(JsonNode json) {
         } else if (get("language").equals("python")) {
             return Optional.of("Python models");
         }
-        return is("seed") || !get("compiled_code").isBlank()
+        return is("seed") || is("test") || !get("compiled_code").isBlank()
                 ? Optional.empty()
-                : Optional.of("nodes that are not compiled (run dbt compile without --select)");
+                : Optional.of("models that are not compiled (run dbt compile without --select)");
     }
 }
