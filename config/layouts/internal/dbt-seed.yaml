@@ -2,3 +2,4 @@
 csv.separator.char: ${delimiter}
 csv.skip.lines: "0"
 csv.null.field.indicator: BOTH
+csv.fill.short.rows: "true"

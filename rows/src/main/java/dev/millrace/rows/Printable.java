@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 public final class Printable {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\u2028\\u2029]");
+    private static final int LISTED_MAX = 12;
 
     private Printable() {}
 
@@ -16,8 +17,8 @@ public final class Printable {
     }
 
     /** Returns the first names with commas between them, and the number of the others. */
-    public static String list(Collection<String> names, int max) {
-        return line(String.join(", ", names.stream().limit(max).toList()))
-                + (names.size() > max ? " and " + (names.size() - max) + " more" : "");
+    public static String list(Collection<String> names) {
+        return line(String.join(", ", names.stream().limit(LISTED_MAX).toList()))
+                + (names.size() > LISTED_MAX ? " and " + (names.size() - LISTED_MAX) + " more" : "");
     }
 }

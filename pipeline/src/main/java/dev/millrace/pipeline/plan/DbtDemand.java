@@ -5,6 +5,7 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.sql.plan.SqlFile;
 import java.util.ArrayList;
@@ -30,11 +31,12 @@ final class DbtDemand {
         jobs.computeIfPresent(
                 Pipeline.CHECKS,
                 (_, job) -> checks.isEmpty() ? null : job.with(Sql.ofChecks(checks, pipeline.places())));
-        Map<String, String> byReason = new TreeMap<>();
-        skipped.forEach((test, reason) -> byReason.merge(reason, test, (earlier, later) -> earlier + ", " + later));
+        Map<String, List<String>> byReason = new TreeMap<>();
+        skipped.forEach((test, reason) ->
+                byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(test));
         List<Diagnostic> warnings = new ArrayList<>(pipeline.warnings());
-        byReason.forEach(
-                (reason, tests) -> warnings.add(Diagnostic.warning("", "skips dbt's tests " + tests + ": " + reason)));
+        byReason.forEach((reason, tests) ->
+                warnings.add(Diagnostic.warning("", "skips dbt's tests " + Printable.list(tests) + ": " + reason)));
         if (fails) {
             var notRun = Code.UNVERIFIED.of(
                     "skipped tests have the severity error, so a run ends with status 1: remove the cause, or give them the severity warn in dbt");

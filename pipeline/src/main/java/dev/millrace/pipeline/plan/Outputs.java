@@ -92,9 +92,9 @@ final class Outputs {
                         .anyMatch(pattern -> pattern.matcher(topic).matches());
     }
 
-    /** Returns the views without a topic, of the jobs so far. */
-    Set<String> hidden() {
-        return hidden.keySet();
+    /** Returns the job of each view without a topic, so far. */
+    Map<String, String> hidden() {
+        return hidden;
     }
 
     /** Returns the message for a reader of one of those. */

@@ -244,7 +244,7 @@ final class SqlPlans {
                     refused.add(refusal(e, sql, place, catalog));
                 } else {
                     skippedTests.put(name, String.valueOf(e.getMessage()));
-                    lacksTest |= !sql.options().onlyWarns() && !outputs.hidden().contains(catalog.lastName);
+                    lacksTest |= !sql.options().onlyWarns() && !outputs.hidden().containsKey(catalog.lastName);
                 }
             } catch (PipelineException ofInput) {
                 refused.add(ofInput);
@@ -325,7 +325,10 @@ final class SqlPlans {
         @Override
         public List<String> names() {
             if (names == null) {
-                names = Stream.of(topics.keySet(), results.keySet(), laterJobs(), outputs.hidden(), refusals.keySet())
+                // A step of the job itself must not hide a source's table with its name.
+                Map<String, String> steps = new LinkedHashMap<>(outputs.hidden());
+                steps.values().removeIf(job -> !plans.containsKey(job) && !refusals.containsKey(job));
+                names = Stream.of(topics.keySet(), results.keySet(), laterJobs(), steps.keySet(), refusals.keySet())
                         .flatMap(Collection::stream)
                         .distinct()
                         .toList();
@@ -399,7 +402,7 @@ final class SqlPlans {
                 throw refusals.get(name);
             }
             throw new SqlException(
-                    outputs.hidden().contains(name)
+                    outputs.hidden().containsKey(name)
                             ? outputs.refusal(name)
                             : "job " + name + " has no view of that name: read one of its views, in a job below it");
         }

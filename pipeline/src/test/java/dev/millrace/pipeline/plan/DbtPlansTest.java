@@ -88,8 +88,8 @@ class DbtPlansTest {
         }
         List<Column> columns = List.of(
                 new Column("id", SqlType.of(ValueType.INT64)), new Column("amount", SqlType.of(ValueType.DECIMAL)));
-        return Stream.of("raw.orders", "marts.orders")
-                .map(table -> new DescribedTopic("db." + table, columns, List.of("id"), table))
+        return Stream.of("raw.orders", "marts.orders", "raw.a.b", "public.items")
+                .map(table -> new DescribedTopic("db." + table, columns, List.of("id"), table, "default: en-US-x-icu"))
                 .toList();
     }
 
@@ -147,6 +147,41 @@ class DbtPlansTest {
 
             assertThat(config.toString()).hasSizeLessThan(100_000);
             assertThat(StoredQuery.in(config).orElseThrow().text()).hasSizeGreaterThan(1_000_000);
+        }
+
+        @Test
+        void read_a_table_with_a_dot_in_its_name() throws IOException {
+            node("model", "dotted", "TABLE \"shop\".\"raw\".\"a.b\"", "source");
+
+            assertThat(inputsOf("models", plan())).containsEntry("dotted", List.of("db.raw.a.b"));
+        }
+
+        @Test
+        void without_a_topic_do_not_hide_a_table_with_their_name() throws IOException {
+            node("model", "items", "TABLE items", "source");
+            node("model", "report", "TABLE \"shop\".\"marts\".\"items\"", "items");
+            jobKeys = ", outputs: report";
+
+            assertThat(inputsOf("models", plan())).isEqualTo(Map.of("report", List.of("db.public.items")));
+        }
+
+        @Test
+        void that_read_another_one_by_its_bare_name_are_referred_to_ref() {
+            node("model", "step", "TABLE " + ORDERS, "orders");
+            node("model", "report", "TABLE step");
+            jobKeys = ", outputs: report";
+
+            assertThatThrownBy(DbtPlansTest.this::plan).hasMessageContaining("'step': read the model with ref()");
+        }
+
+        @Test
+        void get_a_name_that_a_topic_can_have() throws IOException {
+            placed(node("model", "mine", "TABLE " + ORDERS, "orders"), "marts", "My Model");
+
+            Plan plan = plan();
+
+            assertThat(inputsOf("models", plan)).containsOnlyKeys("orders", "My_Model");
+            assertThat(warningsOf(plan)).singleElement().asString().contains("mine is called My_Model");
         }
 
         @Test
@@ -288,6 +323,17 @@ class DbtPlansTest {
         }
 
         @Test
+        void that_are_skipped_in_numbers_are_counted() throws IOException {
+            for (int i = 0; i < 115; i++) {
+                node("test", "unique_" + i, "", "orders");
+            }
+
+            assertThat(warningsOf(plan()).getFirst())
+                    .contains(" and 103 more: ")
+                    .hasSizeLessThan(300);
+        }
+
+        @Test
         void that_are_refused_are_skipped_with_their_reason() throws IOException {
             node("test", "fine", "TABLE " + ORDERS);
             node("test", "odd", "SELECT unheard_of(id) FROM " + ORDERS);
@@ -325,7 +371,7 @@ class DbtPlansTest {
             return node("seed", name, "");
         }
 
-        private ValueType typeOfSeed() throws IOException {
+        private SqlType typeOfSeed() throws IOException {
             return plan(SINK.formatted("codes, db"))
                     .jobs()
                     .get("models")
@@ -336,14 +382,14 @@ class DbtPlansTest {
                     .result()
                     .columns()
                     .getFirst()
-                    .type()
-                    .kind();
+                    .type();
         }
 
         @ParameterizedTest
         @CsvSource(delimiter = '|', textBlock = """
                 007/2.0/1e3/NULL/               | INT32
                 "$1,200"/5%                     | INT32
+                5 %/€ 10                        | INT32
                 null                            | INT32
                 1/2147483648                    | INT64
                 1/ -.5                          | FLOAT64
@@ -356,14 +402,21 @@ class DbtPlansTest {
         void have_the_types_that_dbt_infers(String cells, ValueType type) throws IOException {
             seed("codes", cells);
 
-            assertThat(typeOfSeed()).isEqualTo(type);
+            assertThat(typeOfSeed().kind()).isEqualTo(type);
         }
 
         @Test
         void have_their_declared_types() throws IOException {
             seed("codes", "007").withObject("/config/column_types").put("cell", "varchar(3)");
 
-            assertThat(typeOfSeed()).isEqualTo(ValueType.STRING);
+            assertThat(typeOfSeed().kind()).isEqualTo(ValueType.STRING);
+        }
+
+        @Test
+        void have_the_default_collation_of_the_database() throws IOException {
+            seed("codes", "apple/Banana");
+
+            assertThat(typeOfSeed().collation()).isEqualTo("default: en-US-x-icu");
         }
 
         @Test

@@ -75,7 +75,8 @@ class SqlPlansTest {
                                 "db.customers",
                                 List.of(column("id", ValueType.INT64), column("country", ValueType.STRING)),
                                 List.of("id"),
-                                "crm.customers"));
+                                "crm.customers",
+                                null));
     }
 
     private Plan plan(String jobs, Descriptions descriptions) throws IOException {

@@ -50,8 +50,8 @@ public record DbtProject(String text, List<SeedFile> seeds, List<DataTest> tests
         for (Node model : models) {
             String view = viewOf(model, ofModels);
             if (!view.equals(model.get("alias"))) {
-                warnings.add("the model " + model.name() + " is called " + view + ", since another one has its alias "
-                        + model.get("alias"));
+                warnings.add("the model " + model.name() + " is called " + view + ", since its alias "
+                        + model.get("alias") + " is not unique, or is no name for a topic");
             }
             text.append(SqlFile.write(model.compiledFile(), view, model.relation(), model.get("compiled_code")));
         }
@@ -69,7 +69,7 @@ public record DbtProject(String text, List<SeedFile> seeds, List<DataTest> tests
     /** Topics and the tables of a sink have no schemas, so the schema becomes a part of an alias that is not unique. */
     private static String viewOf(Node node, Map<String, Long> aliasCounts) {
         boolean isUnique = aliasCounts.getOrDefault(aliasInLowerCase(node), 0L) == 1;
-        return (isUnique ? "" : node.get("schema") + "_") + node.get("alias");
+        return ((isUnique ? "" : node.get("schema") + "_") + node.get("alias")).replaceAll("(?U)[^\\w.-]", "_");
     }
 
     private static String aliasInLowerCase(Node node) {

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the view of a seed. Its source reads each cell as text, and the view converts the cells as {@code dbt seed} does. */
+/** Writes the view of a seed. Its source reads each cell as text, and the view converts the cells as {@code dbt seed} does, into a table of the database. */
 final class Seed {
 
-    /** dbt drops these around a number, and commas within it. */
+    /** dbt drops these around a number, with the blanks beside them, and commas within it. */
     private static final String ORNAMENTS = "[%$€£¥,]";
 
     private static final String NUMBER = "cast(regexp_replace(trim(@), '" + ORNAMENTS + "', '', 'g') AS numeric)";
@@ -53,8 +53,8 @@ final class Seed {
         String declared = seed.config("column_types").path(column.name).asText("");
         String conversion = declared.isEmpty() ? column.types.getFirst().conversion : "cast(@ AS " + declared + ")";
         boolean keepsCase = seed.config("quote_columns").asBoolean(true);
-        String cell =
-                "CASE WHEN lower(trim(@)) NOT IN ('', 'null') THEN @ END".replace("@", quoted(column.name.strip()));
+        String cell = "CASE WHEN lower(trim(@)) NOT IN ('', 'null') THEN @ COLLATE \"default\" END"
+                .replace("@", quoted(column.name.strip()));
         return conversion.replace("@", cell) + " AS "
                 + quoted(keepsCase ? column.name : column.name.toLowerCase(Locale.ROOT));
     }
@@ -86,7 +86,7 @@ final class Seed {
     }
 
     private static @Nullable BigDecimal numberIn(String cell) {
-        String plain = cell.replaceAll(ORNAMENTS, "");
+        String plain = cell.replaceAll(ORNAMENTS, "").strip();
         return PLAIN_NUMBER.matcher(plain).matches() ? new BigDecimal(plain) : null;
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.sql.expression;
 
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.LongSettings;
@@ -33,14 +34,13 @@ public final class Collations {
     private Collations() {}
 
     /** @param columns those in scope, which may have a collation that their database defines */
-    public static Expression collate(
-            Expression value, String name, List<Expression> columns, Supplier<Optional<String>> ofDatabase) {
+    public static Expression collate(Expression value, String name, List<Expression> columns, Catalog catalog) {
         if (value.type().collated(name).equals(value.type().collated(null))) {
             throw SqlException.ofTypes(
                     "values of type " + Types.name(value.type()) + " have no collation: cast them to text");
         }
         String collation = name.equals("default")
-                ? ofDatabase.get().orElse(DEFAULT + "C")
+                ? defaultOf(catalog, columns).orElse(DEFAULT + "C")
                 : named(name + ": ", columns).orElse(name);
         if (collation.equals(name) && !Collation.isKnown(name)) {
             throw new SqlException("the collation " + Printable.line(name)
@@ -50,20 +50,20 @@ public final class Collations {
     }
 
     /** Gives the default to text that comes from no text column, such as a literal or the result of {@code ->>}. */
-    public static Expression withDefault(Expression value, Supplier<Optional<String>> collation) {
+    public static Expression withDefault(Expression value, Catalog catalog, Supplier<List<Expression>> columns) {
         if (!Types.element(value.type()).equals(Types.TEXT) || readsText(value)) {
             return value;
         }
-        SqlType type = value.type().collated(collation.get().orElse(null));
+        SqlType type = value.type().collated(defaultOf(catalog, columns.get()).orElse(null));
         return value instanceof Call call
                 ? new Call(call.function(), call.arguments(), type)
                 : Functions.cast(value, type);
     }
 
     /** Returns the default of the databases. If they differ, the columns in scope decide, or else it is one that gets a warning. */
-    public static Optional<String> defaultOf(List<String> ofDatabases, List<Expression> columns) {
+    private static Optional<String> defaultOf(Catalog catalog, List<Expression> columns) {
         return named(DEFAULT, columns)
-                .or(() -> ofDatabases.stream()
+                .or(() -> catalog.defaultCollations().stream()
                         .map(each -> Collation.of(each).isBinary() ? DEFAULT + "C" : each)
                         .distinct()
                         .reduce((one, other) -> one + " or " + other.substring(DEFAULT.length()))

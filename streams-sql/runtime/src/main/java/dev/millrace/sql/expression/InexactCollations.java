@@ -25,8 +25,6 @@ public final class InexactCollations {
     private static final Set<String> SEARCHES =
             Set.of("like ilike similar ~ !~ regexp_like position strpos starts_with array_remove".split(" "));
 
-    private static final int LISTED_MAX = 10;
-
     private final Set<Node> visited = new HashSet<>();
 
     /** The columns with their views, by the end of their warning. */
@@ -40,7 +38,7 @@ public final class InexactCollations {
         plan.views().forEach(view -> search.visit(view.root(), view.result().name()));
         return search.places.entrySet().stream()
                 .map(found -> "the result for "
-                        + Printable.list(found.getValue(), LISTED_MAX)
+                        + Printable.list(found.getValue())
                         + " may differ from the database's, since " + found.getKey())
                 .toList();
     }

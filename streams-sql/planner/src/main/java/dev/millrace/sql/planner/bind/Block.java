@@ -39,7 +39,6 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -228,11 +227,7 @@ final class Block {
     }
 
     Expression collated(Expression value) {
-        return Collations.withDefault(value, this::defaultCollation);
-    }
-
-    private Optional<String> defaultCollation() {
-        return Collations.defaultOf(queries.catalog.defaultCollations(), map(scope.fields(), Field::value));
+        return Collations.withDefault(value, queries.catalog, () -> map(scope.fields(), Field::value));
     }
 
     private Expression column(Term.Name name) {
@@ -266,10 +261,7 @@ final class Block {
                     isEmptyArray ? new Literal("{}", SqlType.of(ValueType.STRING)) : bind(term.operand(0)), type);
         } else if (term.is("COLLATE")) {
             return Collations.collate(
-                    bind(term.operand(0)),
-                    term.operand(1).text(),
-                    map(scope.fields(), Field::value),
-                    this::defaultCollation);
+                    bind(term.operand(0)), term.operand(1).text(), map(scope.fields(), Field::value), queries.catalog);
         } else if (term.is("field") && term.operands().size() == 2) {
             return Scope.member(bind(term.operand(0)), term.operand(1).text()).value();
         }

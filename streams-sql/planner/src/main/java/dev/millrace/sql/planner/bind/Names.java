@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Matches and gives names. A name without quotes arrives in lower case, and matches any case. */
 final class Names {
     private static final String UNNAMED = "?column?";
-    private static final int LISTED_MAX = 12;
 
     private Names() {}
 
@@ -75,7 +74,7 @@ final class Names {
                 known.stream().filter(name -> !name.isEmpty()).distinct().toList();
         String hint = NearestName.of(written, names)
                 .map(near -> " (did you mean '" + near + "'?)")
-                .orElse(names.isEmpty() ? "" : ": use one of " + Printable.list(names, LISTED_MAX));
+                .orElse(names.isEmpty() ? "" : ": use one of " + Printable.list(names));
         return new SqlException("no " + thing + " '" + written + "'" + hint);
     }
 

@@ -121,7 +121,9 @@ final class TableNames {
 
     private SqlException unknown(String written, String reader, Collection<String> queries) {
         if (!relations.isEmpty()) {
-            return new SqlException("no source has the table '" + written + "': add it to the tables of a source");
+            String remedy =
+                    relations.containsKey(written) ? "read the model with ref()" : "add it to the tables of a source";
+            return new SqlException("no source has the table '" + written + "': " + remedy);
         }
         SqlException unknown = Names.unknown(
                 "table",
