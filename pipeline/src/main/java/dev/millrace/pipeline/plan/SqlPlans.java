@@ -61,7 +61,7 @@ final class SqlPlans {
     /** The reason for each data test of dbt that can't be planned. */
     private final Map<String, String> skippedTests = new TreeMap<>();
 
-    /** Whether one of them has the severity error. Those of a model outside {@code outputs} are skipped on purpose. */
+    /** Whether one of them has the severity error. The user has left out those that are not compiled, and those of a model outside {@code outputs}. */
     private boolean lacksTest;
 
     /** By the name of a refused job, and by those of its views. A reader fails with the same lines, which are shown once. */
@@ -244,7 +244,7 @@ final class SqlPlans {
                     refused.add(refusal(e, sql, place, catalog));
                 } else {
                     skippedTests.put(name, String.valueOf(e.getMessage()));
-                    lacksTest |= !sql.options().onlyWarns() && !outputs.hidden().containsKey(catalog.lastName);
+                    lacksTest |= !sql.options().onlyWarns() && !sql.text().isBlank() && !outputs.hidden().containsKey(catalog.lastName);
                 }
             } catch (PipelineException ofInput) {
                 refused.add(ofInput);

@@ -345,20 +345,15 @@ class DbtPlansTest {
             assertThat(warningsOf(plan)).hasSize(2).first().asString().contains("tests odd: ", "unheard_of");
         }
 
-        @ParameterizedTest
-        @CsvSource({"error, 1", "warn, 0"})
-        void that_are_not_compiled_keep_a_run_from_passing_unless_they_only_warn(String severity, int doubts)
-                throws IOException {
-            node("test", "unique", "", "orders")
-                    .putObject("config")
-                    .put("severity", severity)
-                    .put("error_if", "> 9");
+        @Test
+        void that_are_not_compiled_only_get_a_warning_as_such_models_do() throws IOException {
+            node("test", "unique", "", "orders").putObject("config").put("error_if", "> 9");
 
             Plan plan = plan();
 
             assertThat(plan.jobs()).containsOnlyKeys("models");
             assertThat(warningsOf(plan).getFirst()).contains("tests unique: ", "run dbt compile");
-            assertThat(plan.doubts()).hasSize(doubts);
+            assertThat(plan.doubts()).isEmpty();
         }
     }
 

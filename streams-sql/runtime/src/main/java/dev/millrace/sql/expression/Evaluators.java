@@ -1,5 +1,6 @@
 package dev.millrace.sql.expression;
 
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
@@ -18,7 +19,9 @@ public final class Evaluators {
             "and or not = <> < <= > >= in case coalesce nullif collate greatest least row field item array lower upper length"
                     .split(" "));
 
-    record Constant(@Nullable Object value) implements Evaluator {
+    private static final Set<ValueType> POINTS = Set.of(ValueType.DATE, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
+
+record Constant(@Nullable Object value) implements Evaluator {
         @Override
         public @Nullable Object evaluate(@Nullable Object[] row) {
             return value;
@@ -69,6 +72,30 @@ public final class Evaluators {
             default -> call.function().startsWith("is ") || NEVER_FAILING.contains(call.function());
         };
         return !isSafe || arguments.stream().anyMatch(Evaluators::mayFail);
+    }
+
+    /**
+     * Returns whether a plan may compute a value also for rows that would never have reached it. Arithmetic of decimals never fails, and that of times
+     * only beyond the year 294,000. 
+     */
+    public static boolean isHarmless(Expression value) {
+        if (!(value instanceof Call call) || !mayFail(call)) {
+            return true;
+        }
+        boolean isOfTimes = isPoint(call) && call.arguments().stream().anyMatch(Evaluators::isPoint);
+        boolean isSafe = switch (call.function()) {
+            case "=", "<", "<=", ">", ">=" -> true;
+            case "+", "-", "*" -> isOfTimes || call.type().kind() == ValueType.DECIMAL;
+            case "date_trunc" -> call.arguments().size() == 2 && call.arguments().getFirst() instanceof Literal;
+            case "cast" -> isOfTimes;
+            default -> false;
+        };
+        return isSafe && call.arguments().stream().allMatch(Evaluators::isHarmless);
+    }
+
+    /** Returns whether a value is a date or a timestamp. */
+    public static boolean isPoint(Expression value) {
+        return POINTS.contains(value.type().kind());
     }
 
     private static boolean isExternal(Call call) {

@@ -31,7 +31,7 @@ final class EarlyAggregation {
     /** Each projection between a join and its aggregate may multiply the size of the expressions. */
     private static final int PROJECTIONS_MAX = 2;
 
-    private static final Set<String> ARITHMETIC = Set.of("+", "-", "*");
+    
     private static final Set<ValueType> NO_KEYS = Set.of(ValueType.JSON, ValueType.MAP, ValueType.INTERVAL);
 
     /** The number of aggregates that a node's rows lead to. It is above the limit if something else needs the rows. */
@@ -112,21 +112,11 @@ final class EarlyAggregation {
         return type.hasOneForm() && !NO_KEYS.contains(type.kind());
     }
 
-    /** A row without a partner must not fail, so a value that may fail is computed behind the join. Exact arithmetic of decimals never does. */
-    private static boolean isSafe(Expression value) {
-        return !Evaluators.mayFail(value)
-                || (value instanceof Expression.Call call
-                        && ARITHMETIC.contains(call.function())
-                        && call.type().kind() == ValueType.DECIMAL
-                        && call.arguments().stream().allMatch(EarlyAggregation::isSafe));
-    }
-
     /** Returns true only for a value that is null if all its columns are. */
     private static boolean isStrict(Expression value) {
         return value instanceof Reference
                 || (value instanceof Expression.Call call
-                        && (ARITHMETIC.contains(call.function())
-                                || call.function().matches("cast|[<=>]+"))
+                        && call.function().matches("[-+*]|[<=>]+|cast|date_trunc")
                         && call.arguments().stream().anyMatch(EarlyAggregation::isStrict));
     }
 
@@ -168,9 +158,12 @@ final class EarlyAggregation {
                     .toList();
         }
 
-        /** An outer join pads a missing row of this side with nulls. It does the same to an early value, which is right only for a strict one. */
+        /**
+         * A row without a partner must not fail, so a value that may fail is computed behind the join. An outer join pads a missing row with nulls, also
+         * in its early values, which is right only for strict ones.
+         */
         private boolean isEarly(Expression value) {
-            return value.columns().allMatch(this::isOwn) && isSafe(value) && (!isPadded() || isStrict(value));
+            return value.columns().allMatch(this::isOwn) && Evaluators.isHarmless(value) && (!isPadded() || isStrict(value));
         }
 
         private boolean isPadded() {

@@ -1,5 +1,6 @@
 package dev.millrace.sql.planner.optimize;
 
+import static dev.millrace.sql.expression.Evaluators.isPoint;
 import static dev.millrace.sql.planner.algebra.Expressions.arguments;
 import static dev.millrace.sql.planner.algebra.Expressions.call;
 import static dev.millrace.sql.planner.algebra.Expressions.concat;
@@ -162,19 +163,9 @@ record AsOfJoins(Variables variables) {
         return null;
     }
 
-    /** The sides of the conditions are computed also for rows without a partner. Arithmetic of times fails only beyond the year 294,000. */
+    /** The sides of the conditions are computed also for rows without a partner. */
     private static boolean suitsAllRows(Expression value) {
-        boolean isHarmless = isCall(value, "=", "<", "<=", ">", ">=", "date_trunc")
-                || (isPoint(value)
-                        && isCall(value, "+", "-", "cast")
-                        && arguments(value).stream().anyMatch(AsOfJoins::isPoint));
-        return !Now.isReadBy(value)
-                && (!Evaluators.mayFail(value)
-                        || (isHarmless && arguments(value).stream().allMatch(AsOfJoins::suitsAllRows)));
-    }
-
-    private static boolean isPoint(Expression value) {
-        return Expressions.isTimestamp(value) || value.type().kind() == ValueType.DATE;
+        return !Now.isReadBy(value) && Evaluators.isHarmless(value);
     }
 
     /** Returns the left side of a join, with the nearest version within the bound of each row. */
