@@ -19,8 +19,8 @@ public final class TopicRoles {
 
     private final List<OperatorNode> operators;
     private final Set<String> repartitions;
-    private final Map<OperatorNode, List<OperatorNode>> upstream = new IdentityHashMap<>();
-    private final Map<OperatorNode, List<OperatorNode>> downstream = new IdentityHashMap<>();
+    private final IdentityHashMap<OperatorNode, List<OperatorNode>> upstream = new IdentityHashMap<>();
+    private final IdentityHashMap<OperatorNode, List<OperatorNode>> downstream = new IdentityHashMap<>();
 
     /** The operators that read a topic or keep their state in it. */
     private final Map<String, List<OperatorNode>> users = new HashMap<>();

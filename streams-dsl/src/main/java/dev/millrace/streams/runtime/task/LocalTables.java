@@ -154,14 +154,23 @@ public final class LocalTables {
                 boolean due = closing
                         ? table.tail() > 0 || table.rows.isWriting()
                         : table.slot.running() && table.tail() >= tails / tables.size();
-                if (due && !closing && table.tail() >= BUSY_TAIL_MIN) {
-                    table.checkpointInBackground(System.currentTimeMillis());
+                if (due && !closing) {
+                    beginCheckpoint(table);
                 } else if (refresh || due) {
                     table.checkpoint(System.currentTimeMillis(), false);
                 }
             }
             checkpointAtMs = clock.nowMs();
             refreshedAtMs = refresh ? nowMs : refreshedAtMs;
+        }
+    }
+
+    /** Only a large checkpoint is worth a thread. */
+    private static void beginCheckpoint(LocalTable table) {
+        if (table.tail() >= BUSY_TAIL_MIN) {
+            table.checkpointInBackground(System.currentTimeMillis());
+        } else {
+            table.checkpoint(System.currentTimeMillis(), false);
         }
     }
 
@@ -180,7 +189,7 @@ public final class LocalTables {
         List<LocalTable> large = tables.stream()
                 .filter(table -> table.rows.packedBytes() > memory.allowedBytes() / 8)
                 .toList();
-        large.forEach(table -> table.checkpointInBackground(System.currentTimeMillis()));
+        large.forEach(LocalTables::beginCheckpoint);
         large.forEach(table -> table.rows.awaitDetached());
         var sizes = new HashMap<LocalTable, Long>();
         tables.forEach(table -> sizes.put(table, table.rows.memoryBytes()));

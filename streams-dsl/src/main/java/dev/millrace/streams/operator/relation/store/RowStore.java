@@ -300,7 +300,7 @@ public final class RowStore implements RestorableStore, TableOwner {
 
     /**
      * Flushes only the new keys, and drops their entries, so that the keys of a load don't pile up as objects. If such a key changes again, it
-     * waits for the flush like any other. No operator may keep an entry.
+     * waits for the flush like any other. No operator may keep an entry, and the store must have no {@link RowTree}, whose pages refer to each other.
      */
     public void logNewKeys(long nowMs) {
         logEarly(entry -> !entry.inChangelog, nowMs);
