@@ -61,7 +61,6 @@ final class UpsertOperator extends IndexedOperator {
 
     @Override
     void onChange(@Nullable Object[] keyed, long weight, long timestampMs) {
-        maybeLogNewKeys();
         int last = keyed.length - 1;
         byte[] key = (byte[]) requireNonNull(keyed[last]);
         StoreEntry.Plain entry = store.entry(key, StoreEntry.Plain::new);
