@@ -26,6 +26,8 @@ final class GuideReader {
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)=\\$PWD/(.*)");
     private static final Pattern READY = Pattern.compile("bootstrap (\\S+), http (\\S+) ");
 
+    private static final Pattern STORES = Pattern.compile("  largest stores .*\n[ -]+\n((?:  \\S+-changelog .*\n)+)");
+
     /** The working folder in the outputs on the pages. */
     private static final String FOLDER = "/srv/demo";
 
@@ -133,7 +135,7 @@ final class GuideReader {
 
     /** Returns an output without lines of progress, times, ports, process ids, the order of nodes and the working folder. */
     private String stable(String command, String output) throws IOException {
-        String text = withoutIntermediateResults(output)
+        String text = withoutSizesOfStores(withoutIntermediateResults(output))
                 .replace(terminal.resolve("").toRealPath().toString(), FOLDER)
                 .replaceAll("(?m)^(waiting for .*|node \\d: Waiting to .*|uploading .*|Fetching .*|.* · .*)\n", "")
                 .replaceAll("\\b\\d+\\.\\d+ s\\b|\\b[\\d-]{10}T[\\d:.]+Z", "TIME")
@@ -141,6 +143,16 @@ final class GuideReader {
                 .replaceAll("node \\d is ready", "node N is ready")
                 .replaceAll("copy-\\p{XDigit}+", "COPY");
         return VARYING_WIDTH.matcher(command).matches() ? text.replaceAll("([ -])\\1+", "$1") : text;
+    }
+
+    /** A changelog grows with each commit, so the sizes of stores, and their order, depend on the machine's speed. */
+    private static String withoutSizesOfStores(String output) {
+        return STORES.matcher(output)
+                .replaceAll(table -> table.group(1)
+                        .lines()
+                        .map(row -> row.replaceFirst(" +[\\d.]+ k?B +", " SIZE "))
+                        .sorted()
+                        .collect(Collectors.joining("\n", "  largest stores\n", "\n")));
     }
 
     /** The query of the pipeline {@code sales} writes its results at each commit, so their number depends on the machine's speed. */

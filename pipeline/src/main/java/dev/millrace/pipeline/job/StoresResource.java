@@ -19,11 +19,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves the largest stores of jobs. The size of a store is that of its changelog on the brokers, with all copies. */
 @Path("/deploy/stores")
 @Produces(MediaType.APPLICATION_JSON)
 public record StoresResource(ConnectWorker worker) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoresResource.class);
     private static final int STORES_MAX = 5;
     private static final Duration WAIT = Duration.ofSeconds(2);
 
@@ -50,6 +53,7 @@ public record StoresResource(ConnectWorker worker) {
                     .limit(STORES_MAX)
                     .toList();
         } catch (KafkaException | IllegalArgumentException e) {
+            LOG.info("The stores are not measured: name={} error={}", name, e.toString());
             return List.of();
         }
     }

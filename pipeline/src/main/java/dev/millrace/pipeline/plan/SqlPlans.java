@@ -244,7 +244,9 @@ final class SqlPlans {
                     refused.add(refusal(e, sql, place, catalog));
                 } else {
                     skippedTests.put(name, String.valueOf(e.getMessage()));
-                    lacksTest |= !sql.options().onlyWarns() && !sql.text().isBlank() && !outputs.hidden().containsKey(catalog.lastName);
+                    lacksTest |= !sql.options().onlyWarns()
+                            && !sql.text().isBlank()
+                            && !outputs.hidden().containsKey(catalog.lastName);
                 }
             } catch (PipelineException ofInput) {
                 refused.add(ofInput);
