@@ -18,7 +18,11 @@ public final class Printable {
 
     /** Returns the first names with commas between them, and the number of the others. */
     public static String list(Collection<String> names) {
-        return line(String.join(", ", names.stream().limit(LISTED_MAX).toList()))
-                + (names.size() > LISTED_MAX ? " and " + (names.size() - LISTED_MAX) + " more" : "");
+        return list(names, LISTED_MAX);
+    }
+
+    public static String list(Collection<String> names, int shownMax) {
+        return line(String.join(", ", names.stream().limit(shownMax).toList()))
+                + (names.size() > shownMax ? " and " + (names.size() - shownMax) + " more" : "");
     }
 }

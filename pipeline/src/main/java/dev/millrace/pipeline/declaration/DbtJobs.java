@@ -18,9 +18,9 @@ final class DbtJobs {
     private final String pipeline;
     private final Layouts layouts;
     private final boolean follows;
-    final List<Endpoint> seeds = new ArrayList<>();
+    private final List<Endpoint> seeds = new ArrayList<>();
     private final List<Map.Entry<String, Sql>> tests = new ArrayList<>();
-    final List<Diagnostic> warnings = new ArrayList<>();
+    private final List<Diagnostic> warnings = new ArrayList<>();
 
     /** @param sources those in the file. Seeds are followed if one of them is, so they never decide whether a run ends */
     DbtJobs(String pipeline, Layouts layouts, List<Endpoint> sources) {
@@ -60,6 +60,14 @@ final class DbtJobs {
                 null,
                 Map.of(),
                 layouts.read(SEED_LAYOUT, place, Map.of("delimiter", Integer.toString(seed.delimiter()))));
+    }
+
+    List<Endpoint> seeds() {
+        return seeds;
+    }
+
+    List<Diagnostic> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Adds the data tests to the checks. A name that is taken gets a number. */

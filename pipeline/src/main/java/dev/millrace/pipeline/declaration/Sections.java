@@ -54,7 +54,7 @@ final class Sections {
         var dbt = new DbtJobs(name, layouts, typedSources);
         Map<String, Pipeline.Job> jobs = jobs(registryUrl, parallelism, dbt);
         var shortForm = new Pipeline.ShortForm(
-                Stream.concat(typedSources.stream(), dbt.seeds.stream()).toList(),
+                Stream.concat(typedSources.stream(), dbt.seeds().stream()).toList(),
                 typedSinks,
                 both,
                 registryUrl,
@@ -78,7 +78,7 @@ final class Sections {
                 HookUrl.of(root.get("notify")),
                 staleMs(root.get("stale")),
                 new Pipeline.Parallelism(parallelism, List.of()),
-                List.copyOf(dbt.warnings));
+                dbt.warnings());
         if (pipeline.topics().isEmpty()
                 && connectors.isEmpty()
                 && pipeline.jobs().isEmpty()

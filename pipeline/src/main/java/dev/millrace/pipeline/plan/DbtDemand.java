@@ -20,7 +20,11 @@ final class DbtDemand {
 
     private DbtDemand() {}
 
-    /** Leaves out some data tests, each for its reason, and warns if a run then {@code fails}. */
+    /**
+     * Leaves out some data tests, with a warning for each reason.
+     *
+     * @param fails whether a run must then end with status 1
+     */
     static Pipeline withoutTests(Pipeline pipeline, Map<String, String> skipped, boolean fails) {
         if (skipped.isEmpty()) {
             return pipeline;

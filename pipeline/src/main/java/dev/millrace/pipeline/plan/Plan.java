@@ -76,7 +76,7 @@ public record Plan(
         return all;
     }
 
-    /** Returns the warnings that keep a run from passing, since it lacks checks. */
+    /** Returns the warnings about skipped checks. A run that has any ends with status 1. */
     public List<String> doubts() {
         return declaration.warnings().stream()
                 .filter(warning -> warning.problem().code() == Code.UNVERIFIED)

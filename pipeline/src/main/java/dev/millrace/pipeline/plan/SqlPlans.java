@@ -61,8 +61,8 @@ final class SqlPlans {
     /** The reason for each data test of dbt that can't be planned. */
     private final Map<String, String> skippedTests = new TreeMap<>();
 
-    /** Whether one of them has the severity error. The user has left out those that are not compiled, and those of a model outside {@code outputs}. */
-    private boolean lacksTest;
+    /** Whether a skipped test makes the run fail. It does if it has the severity error, is compiled, and reads no model outside {@code outputs}. */
+    private boolean hasSkippedErrorTest;
 
     /** By the name of a refused job, and by those of its views. A reader fails with the same lines, which are shown once. */
     private final Map<String, PipelineException> refusals = new LinkedHashMap<>();
@@ -88,7 +88,9 @@ final class SqlPlans {
         var plans = new SqlPlans(pipeline, inputs, new Outputs(pipeline, javaJobs));
         plans.planAll();
         Pipeline settled = DbtDemand.withOutputs(
-                DbtDemand.withoutTests(pipeline, plans.skippedTests, plans.lacksTest), plans.outputs, plans.readTopics);
+                DbtDemand.withoutTests(pipeline, plans.skippedTests, plans.hasSkippedErrorTest),
+                plans.outputs,
+                plans.readTopics);
         return settled.jobs().equals(pipeline.jobs()) ? plans : of(settled, inputs, javaJobs);
     }
 
@@ -244,7 +246,7 @@ final class SqlPlans {
                     refused.add(refusal(e, sql, place, catalog));
                 } else {
                     skippedTests.put(name, String.valueOf(e.getMessage()));
-                    lacksTest |= !sql.options().onlyWarns()
+                    hasSkippedErrorTest |= !sql.options().onlyWarns()
                             && !sql.text().isBlank()
                             && !outputs.hidden().containsKey(catalog.lastName);
                 }
@@ -316,6 +318,8 @@ final class SqlPlans {
         private final Map<String, String> topics = inputs.topicsByName();
 
         private @Nullable Map<String, String> origins;
+
+        /** The table that the planner has asked for last. After a refusal, it tells whether a view without a topic was the cause. */
         private String lastName = "";
 
         JobCatalog(QueryCode code, Map<String, String> config, List<Table> before) {

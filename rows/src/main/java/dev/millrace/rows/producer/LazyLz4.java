@@ -17,7 +17,7 @@ import org.apache.kafka.common.utils.ByteUtils;
  * Kafka's LZ4, which starts only when a batch has enough bytes to gain from it. Kafka allocates 128 KB for each batch, and a step of a job may write
  * one record each to dozens of topics. A small batch becomes an LZ4 frame with one uncompressed block.
  */
-record LazyLz4(Compression kafkas) implements Compression {
+record LazyLz4(Compression lz4) implements Compression {
 
     private static final int UNCOMPRESSED_BYTES_MAX = 1024;
 
@@ -42,7 +42,7 @@ record LazyLz4(Compression kafkas) implements Compression {
 
     @Override
     public InputStream wrapForInput(ByteBuffer batch, byte version, BufferSupplier buffers) {
-        return kafkas.wrapForInput(batch, version, buffers);
+        return lz4.wrapForInput(batch, version, buffers);
     }
 
     @Override
@@ -62,7 +62,7 @@ record LazyLz4(Compression kafkas) implements Compression {
 
             private OutputStream targetFor(int length) throws IOException {
                 if (target instanceof ByteArrayOutputStream start && length > UNCOMPRESSED_BYTES_MAX - start.size()) {
-                    target = kafkas.wrapForOutput(batch, version);
+                    target = lz4.wrapForOutput(batch, version);
                     start.writeTo(target);
                 }
                 return target;

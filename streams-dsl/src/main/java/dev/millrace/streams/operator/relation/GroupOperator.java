@@ -70,7 +70,7 @@ final class GroupOperator extends IndexedOperator {
         if (dropsAsLate(row, deadlineMs, timestampMs)) {
             return;
         }
-        if (pending.isEmpty()) {
+        if (pending.isEmpty()) { // A pending group must stay in the cache.
             maybeLogNewKeys();
         }
         Group group = open(row, step.groups(), deadlineMs);

@@ -173,14 +173,15 @@ class SharedStoresTest {
     }
 
     @Test
-void an_early_aggregate_groups_by_the_month_and_not_by_each_time() {
-QueryPlan plan = TABLES.plan("""
+    void an_early_aggregate_groups_by_the_month_and_not_by_each_time() {
+        QueryPlan plan = TABLES.plan("""
                 SELECT c.country, date_trunc('month', o.placed), count(*) FROM orders o JOIN customers c ON c.id = o.customer GROUP BY 1, 2""");
 
-assertThat(Explanation.of(plan)).containsSubsequence("JOIN", "GROUP BY customer", "date_trunc");
-}
+        assertThat(Explanation.of(plan)).containsSubsequence("JOIN", "GROUP BY customer", "date_trunc");
+    }
 
-@Test void many_aggregates_share_their_join() {
+    @Test
+    void many_aggregates_share_their_join() {
         QueryPlan plan = TABLES.plan(totals(100));
 
         assertThat(plan.nodes()).filteredOn(Join.class::isInstance).hasSize(1);

@@ -60,7 +60,10 @@ public final class Collations {
                 : Functions.cast(value, type);
     }
 
-    /** Returns the default of the databases. If they differ, the columns in scope decide, or else it is one that gets a warning. */
+    /**
+     * Returns the default collation: that of a column in scope, or else that of the databases. Different defaults are joined to a name such as
+     * "en_US or de_DE". No collation has that name, so the plan warns of it.
+     */
     private static Optional<String> defaultOf(Catalog catalog, List<Expression> columns) {
         return named(DEFAULT, columns)
                 .or(() -> catalog.defaultCollations().stream()

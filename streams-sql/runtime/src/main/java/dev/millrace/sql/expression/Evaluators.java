@@ -21,7 +21,7 @@ public final class Evaluators {
 
     private static final Set<ValueType> POINTS = Set.of(ValueType.DATE, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
 
-record Constant(@Nullable Object value) implements Evaluator {
+    record Constant(@Nullable Object value) implements Evaluator {
         @Override
         public @Nullable Object evaluate(@Nullable Object[] row) {
             return value;
@@ -76,7 +76,7 @@ record Constant(@Nullable Object value) implements Evaluator {
 
     /**
      * Returns whether a plan may compute a value also for rows that would never have reached it. Arithmetic of decimals never fails, and that of times
-     * only beyond the year 294,000. 
+     * only beyond the year 294,000.
      */
     public static boolean isHarmless(Expression value) {
         if (!(value instanceof Call call) || !mayFail(call)) {
@@ -86,7 +86,8 @@ record Constant(@Nullable Object value) implements Evaluator {
         boolean isSafe = switch (call.function()) {
             case "=", "<", "<=", ">", ">=" -> true;
             case "+", "-", "*" -> isOfTimes || call.type().kind() == ValueType.DECIMAL;
-            case "date_trunc" -> call.arguments().size() == 2 && call.arguments().getFirst() instanceof Literal;
+            case "date_trunc" ->
+                call.arguments().size() == 2 && call.arguments().getFirst() instanceof Literal;
             case "cast" -> isOfTimes;
             default -> false;
         };

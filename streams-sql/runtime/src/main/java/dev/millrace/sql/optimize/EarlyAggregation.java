@@ -31,7 +31,6 @@ final class EarlyAggregation {
     /** Each projection between a join and its aggregate may multiply the size of the expressions. */
     private static final int PROJECTIONS_MAX = 2;
 
-    
     private static final Set<ValueType> NO_KEYS = Set.of(ValueType.JSON, ValueType.MAP, ValueType.INTERVAL);
 
     /** The number of aggregates that a node's rows lead to. It is above the limit if something else needs the rows. */
@@ -159,11 +158,13 @@ final class EarlyAggregation {
         }
 
         /**
-         * A row without a partner must not fail, so a value that may fail is computed behind the join. An outer join pads a missing row with nulls, also
-         * in its early values, which is right only for strict ones.
+         * A row without a partner must not fail, so a value that may fail is computed behind the join. So is {@code coalesce(x, 1)} on the side that
+         * an outer join pads: the join would make it null for a missing row, where the query gives 1.
          */
         private boolean isEarly(Expression value) {
-            return value.columns().allMatch(this::isOwn) && Evaluators.isHarmless(value) && (!isPadded() || isStrict(value));
+            return value.columns().allMatch(this::isOwn)
+                    && Evaluators.isHarmless(value)
+                    && (!isPadded() || isStrict(value));
         }
 
         private boolean isPadded() {

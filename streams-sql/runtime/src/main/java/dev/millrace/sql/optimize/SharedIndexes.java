@@ -68,7 +68,7 @@ final class SharedIndexes {
         }
         Node side = join.inputs().get(input);
         Keyed filtered = originOf(join, input, true);
-        if (isStoredByKey(filtered) || (isInFirstGroups(filtered) && !join.preserves(input))) {
+        if (isStoredByKey(filtered, isOneTask && !join.preserves(input))) {
             return insert(filtered, false, side, replacement);
         }
         Keyed origin = originOf(join, input, false);
@@ -103,7 +103,11 @@ final class SharedIndexes {
         return join.keys().stream().anyMatch(Join.Key::nullsMatch);
     }
 
-    private boolean isStoredByKey(Keyed origin) {
+    /**
+     * @param mayBePrefix whether the key may be only the first columns of an aggregate's groups. That needs all groups in one task, and a side that the
+     *     join does not preserve, since an outer join releases a held load by whole keys
+     */
+    private boolean isStoredByKey(Keyed origin, boolean mayBePrefix) {
         if (origin.rows instanceof Node.Scan(var table)) {
             List<String> names = origin.keys.stream()
                     .map(table.columns()::get)
@@ -113,16 +117,10 @@ final class SharedIndexes {
         }
         return origin.rows instanceof Aggregate aggregate
                 && !origin.keys.isEmpty()
-                && origin.keys.equals(Replacement.upTo(aggregate.groups().size()));
-    }
-
-    /** An aggregate's store is sorted, so it also finds the groups with equal first columns. A preserved side needs the whole key, to release a held load. */
-    private boolean isInFirstGroups(Keyed origin) {
-        return isOneTask
-                && origin.rows instanceof Aggregate aggregate
-                && !origin.keys.isEmpty()
-                && origin.keys.size() < aggregate.groups().size()
-                && origin.keys.equals(Replacement.upTo(origin.keys.size()));
+                && origin.keys.equals(Replacement.upTo(origin.keys.size()))
+                && (origin.keys.size() == aggregate.groups().size()
+                        || (mayBePrefix
+                                && origin.keys.size() < aggregate.groups().size()));
     }
 
     /** Follows the key of one side down through the projections that pass it on, and maybe through filters. */

@@ -17,11 +17,12 @@ import dev.millrace.cli.deploy.Selection;
 import dev.millrace.cli.progress.Figures;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.pipeline.job.StoresResource.Store;
+import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 
@@ -79,13 +80,10 @@ public final class DescribeCommand extends RestCommand {
             json.set("stores", stores);
             var table = new TextTable("largest stores", "size", "for");
             for (Store store : RestClient.as(stores, Store[].class)) {
-                String first =
-                        store.outputs().stream().sorted().limit(VIEWS_MAX).collect(Collectors.joining(", "));
-                int more = store.outputs().size() - VIEWS_MAX;
                 table.add(
                         store.topic(),
                         Figures.bytes(store.bytes()),
-                        first + (more > 0 ? " and " + more + " more" : ""));
+                        Printable.list(new TreeSet<>(store.outputs()), VIEWS_MAX));
             }
             lines.add("");
             lines.addAll(table.lines());

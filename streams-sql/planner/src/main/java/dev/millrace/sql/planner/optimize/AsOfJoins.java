@@ -108,7 +108,10 @@ record AsOfJoins(Variables variables) {
         return picking.on(join.on(withNearest(join, keys, bound, nearest), join.right(), conditions), List.of());
     }
 
-    /** If each key can fail, and no other condition than the bound guards it, the join would compute the keys for all rows too. */
+    /**
+     * Computes keys that can fail, such as {@code trim(currency)::int}, before the join. That is allowed if all keys can fail and the bound is the only other
+     * condition, since an ordinary join then computes them for all rows too.
+     */
     private Joined withKeysComputed(Joined join) {
         List<Equality> keys = Equality.among(
                 join.expressions(), join.left().outputs(), join.right().outputs());

@@ -188,6 +188,7 @@ public record Relations(Session session, Dialect dialect) {
                 ? Map.of()
                 : session.query(Sql.of(query), rows -> {
                     Map<String, String> collations = new HashMap<>();
+                    // The database's default comes first, and has the empty name.
                     Iterator<String> names =
                             Stream.concat(Stream.of(""), columns.stream()).iterator();
                     while (rows.next()) {
