@@ -48,7 +48,7 @@ public record InputChange(List<String> columns, boolean widens) {
         boolean widens = true;
         for (Column was : formerColumns) {
             Column is = Column.named(was.name(), nextColumns).orElse(null);
-            if (!was.equals(is)) {
+            if (is == null || differs(was, is)) {
                 phrases.add(was.name() + " was " + typeOf(was) + " and is " + (is == null ? "gone" : typeOf(is)));
                 widens &= is != null && widens(was, is);
             }
@@ -64,7 +64,7 @@ public record InputChange(List<String> columns, boolean widens) {
         List<String> phrases = new ArrayList<>();
         for (Column was : planned.columns()) {
             Column.named(was.name(), present.columns())
-                    .filter(is -> !is.plain().equals(was.plain()))
+                    .filter(is -> !is.fits(was))
                     .ifPresent(is -> phrases.add("column " + was.name() + " of " + planned.topic()
                             + " has changed from " + typeOf(was) + " to " + typeOf(is)));
         }
@@ -99,6 +99,10 @@ public record InputChange(List<String> columns, boolean widens) {
                 .toList();
     }
 
+    private static boolean differs(Column was, Column is) {
+        return was.mark() != is.mark() || !was.type().withLength(0).equals(is.type().withLength(0)) || was.type().differsInLength(is.type());
+    }
+
     /** One mistyped number makes a column text, which sorts in another way, and would stay. MySQL's booleans become smallints. */
     private static boolean widens(Column was, Column is) {
         boolean becomesText = was.type().kind() != is.type().kind()
@@ -111,6 +115,9 @@ public record InputChange(List<String> columns, boolean widens) {
     private static String typeOf(Column column) {
         if (column.mark() == Column.Mark.UNTYPED) {
             return "empty";
+        }
+        if (column.type().length() > 0) {
+            return "char(" + column.type().length() + ")";
         }
         return (column.mark() == Column.Mark.PADDED ? "padded " : "") + ExpressionText.of(column.type());
     }

@@ -37,7 +37,7 @@ public final class SqlTypes {
 
     private static final ResultShapes SHAPES = new ResultShapes(false);
 
-    private static final Pattern PADDED = Pattern.compile("(?s)(character\\(\\d+\\)|bpchar)(\\[])?( .*)?");
+    private static final Pattern PADDED = Pattern.compile("(?s)(?:character\\((?<length>\\d+)\\)|bpchar)(\\[])?( .*)?");
     private static final Pattern TYPE_NAME = Pattern.compile("^(?:(?:\\w+|\"[^\"]+\")\\.)?\"?(\\w+)");
 
     private SqlTypes() {}
@@ -64,10 +64,12 @@ public final class SqlTypes {
         if (declared == null) {
             return new Column(field.name(), type);
         }
-        return new Column(
-                field.name(),
-                asDeclared(type, declared),
-                PADDED.matcher(declared).matches() ? Column.Mark.PADDED : null);
+        Matcher padded = PADDED.matcher(declared);
+        if (!padded.matches()) {
+            return new Column(field.name(), asDeclared(type, declared));
+        }
+        int length = padded.group("length") == null ? 0 : Integer.parseInt(padded.group("length"));
+        return new Column(field.name(), type.withLength(length), Column.Mark.PADDED);
     }
 
     /** Returns the SQL of a column's type. The first of its own types is the innermost. */
@@ -153,7 +155,8 @@ public final class SqlTypes {
         return switch (kind) {
             case ARRAY, MAP, STRUCT -> new SqlType(kind, 0, 0, wider(first.members(), second.members()));
             case STRING, JSON, FLOAT64 ->
-                SqlType.of(kind).collated(first.collation() == null ? second.collation() : first.collation());
+                SqlType.of(kind).collated(first.collation() == null ? second.collation() : first.collation())
+ .withLength(first.length() == 0 || second.length() == 0 ? 0 : Math.max(first.length(), second.length()));
             default -> Functions.commonType(List.of(new Reference(0, first), new Reference(1, second)));
         };
     }

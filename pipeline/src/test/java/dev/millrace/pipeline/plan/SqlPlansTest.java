@@ -540,6 +540,21 @@ class SqlPlansTest {
     }
 
     @Test
+    void a_char_changes_a_plan_only_if_that_has_another_length() throws IOException {
+        String sql = "TABLE orders";
+        Map<String, String> withoutLength = configAfter(Map.of(), sql, file(charOf(0)));
+        Map<String, String> before = configAfter(Map.of(), sql, file(charOf(3)));
+
+        assertThat(configAfter(withoutLength, sql, file(charOf(3)))).isEqualTo(withoutLength);
+        assertThat(InputChange.of(before, configAfter(before, sql, file(charOf(5))), Set.of()))
+                .contains(new InputChange(List.of("orders.code was char(3) and is char(5)"), true));
+    }
+
+    private static Column charOf(int length) {
+        return new Column("code", SqlType.of(ValueType.STRING).withLength(length), Column.Mark.PADDED);
+    }
+
+    @Test
     void text_stays_if_it_had_values_and_the_query_takes_it() throws IOException {
         String sql = "SELECT max(amount) FROM orders";
         Column text = column("amount", ValueType.STRING);

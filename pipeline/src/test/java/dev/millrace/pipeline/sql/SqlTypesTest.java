@@ -2,6 +2,7 @@ package dev.millrace.pipeline.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.TypeNames;
@@ -33,6 +34,14 @@ class SqlTypesTest {
             """)
     void only_the_char_of_postgresql_is_padded(String engine, String type, String domain, Column.Mark mark) {
         assertThat(column(engine, type, domain).mark()).isEqualTo(mark);
+    }
+
+    @Test
+    void a_result_tells_sinks_the_length_of_a_char_but_not_in_its_key() {
+        var result = new Table("v", "v", List.of(column("postgresql", "character(4)", null)), List.of("c"), true);
+
+        assertThat(SqlTypes.rows(result).fields().getFirst().schema().parameters()).containsEntry(LogicalType.CHAR_LENGTH, "4");
+        assertThat(SqlTypes.keys(result).fields().getFirst().schema().parameters()).isNull();
     }
 
     @ParameterizedTest

@@ -57,6 +57,9 @@ public enum LogicalType {
     /** The parameter of a schema whose column gets the database's nearest type. */
     public static final String NEAREST_TYPE = "millrace.nearest.type";
 
+    /** The parameter with the n of text that stands for PostgreSQL's {@code char(n)}, and lacks the blanks at its end. */
+    public static final String CHAR_LENGTH = "millrace.char.length";
+
     private static final Map<String, LogicalType> WITHOUT_VERSION = byName(false);
     private static final Map<String, LogicalType> WITH_VERSION = byName(true);
 

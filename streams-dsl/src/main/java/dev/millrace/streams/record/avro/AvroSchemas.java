@@ -78,8 +78,8 @@ final class AvroSchemas {
         if (scalar.carrier() == ValueType.INT8 || scalar.carrier() == ValueType.INT16) {
             schema.addProp(Props.TYPE, scalar.carrier().name().toLowerCase(Locale.ROOT));
         }
-        if (scalar.wantsNearestType()) {
-            schema.addProp(Props.PARAMETERS, Map.of(LogicalType.NEAREST_TYPE, "true"));
+        if (!scalar.columnParameters().isEmpty()) {
+            schema.addProp(Props.PARAMETERS, scalar.columnParameters());
         }
         LogicalType logical = scalar.logical();
         if (logical != null) {

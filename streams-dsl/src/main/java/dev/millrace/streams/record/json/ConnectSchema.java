@@ -104,10 +104,7 @@ record ConnectSchema(Map<?, ?> json) {
             if (logical != null && logical.hasVersion()) {
                 schema.put("version", 1);
             }
-            var parameters = new TreeMap<String, String>();
-            if (scalar.wantsNearestType()) {
-                parameters.put(LogicalType.NEAREST_TYPE, "true");
-            }
+            var parameters = new TreeMap<>(scalar.columnParameters());
             if (logical == LogicalType.CONNECT_DECIMAL) {
                 parameters.put(LogicalType.SCALE, String.valueOf(scalar.scale()));
                 if (scalar.precision() > 0) {

@@ -18,7 +18,7 @@ public sealed interface Shape {
      * A value without parts.
      *
      * @param encoder returns the carrier's value
-     * @param precision of Connect's decimal, as is the scale; 0 for any number of digits
+     * @param precision of Connect's decimal, as is the scale; 0 for any number of digits. For text, its {@link LogicalType#CHAR_LENGTH}
      * @param wantsNearestType whether the schema has {@link LogicalType#NEAREST_TYPE}
      */
     record Scalar(
@@ -36,6 +36,14 @@ public sealed interface Shape {
 
         public Scalar withNearestType() {
             return new Scalar(carrier, logical, encoder, precision, scale, true);
+        }
+
+        /** Returns the parameters of its schema that ask for a type of column. */
+        public Map<String, String> columnParameters() {
+            if (carrier == ValueType.STRING && precision > 0) {
+                return Map.of(LogicalType.CHAR_LENGTH, String.valueOf(precision));
+            }
+            return wantsNearestType ? Map.of(LogicalType.NEAREST_TYPE, "true") : Map.of();
         }
     }
 

@@ -31,8 +31,13 @@ public record Column(String name, SqlType type, @Nullable Mark mark) {
         return new Column(name, type, other);
     }
 
-    /** Returns this column without the names of {@linkplain SqlType#foreign foreign types} and collations, which earlier plans lack. */
-    public Column plain() {
+    /** Returns whether a plan for this column fits another one. What only one of them tells does not count, since earlier plans lack it. */
+    public boolean fits(Column other) {
+        return plain().equals(other.plain()) && !type.differsInLength(other.type);
+    }
+
+    /** Returns this column without the names of {@linkplain SqlType#foreign foreign types}, collations and lengths. */
+    Column plain() {
         return new Column(name, type.plain(), mark);
     }
 }

@@ -72,11 +72,7 @@ public record QueryPlan(
         return tables().stream()
                 .allMatch(own -> present.stream()
                         .anyMatch(table -> table.withColumns(own.columns()).equals(own)
-                                && plainColumns(table).containsAll(plainColumns(own))));
-    }
-
-    private static List<Column> plainColumns(Table table) {
-        return table.columns().stream().map(Column::plain).toList();
+                                && own.columns().stream().allMatch(column -> table.columns().stream().anyMatch(column::fits))));
     }
 
     /** Returns the nodes, each after its inputs. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The type of a column or an expression. Values have the classes that {@link ValueType} names, with two exceptions: every whole
  * number is a {@code Long}, and an infinite date or timestamp is the {@code MIN} or {@code MAX} of its class.
  *
- * @param precision the digits of a decimal, or 0 for any number of them
+ * @param precision the digits of a decimal, or 0 for any number of them; for text, its {@link #length}
  * @param scale the digits after the point of a decimal, or {@link #ANY_SCALE}; for a time, those after the second
  * @param members the fields of a struct, the element of an array, or the key and the value of a map
  * @param foreign for text that stands for a type which SQL lacks here, such as {@code inet}: its name, or {@link #ENUM}; see also
@@ -87,9 +87,26 @@ public record SqlType(
                 : this;
     }
 
-    /** Returns this type without any {@link #foreign} name or collation. It has the same values. */
+    /**
+     * Returns the n of text that is a {@code char(n)}; 0 for any other type. Its values have no blanks at their end. A target's column of
+     * this length adds them again.
+     */
+    public int length() {
+        return kind == ValueType.STRING ? precision : 0;
+    }
+
+    /** Returns whether both types have a {@link #length}, and not the same one. */
+    public boolean differsInLength(SqlType other) {
+        return length() > 0 && other.length() > 0 && length() != other.length();
+    }
+
+    /** Returns text with another {@link #length}. Any other type stays as it is. */
+    public SqlType withLength(int other) {
+        return kind == ValueType.STRING ? new SqlType(kind, other, scale, members, foreign, collation) : this;
+    }
+
+    /** Returns this type without any {@link #foreign} name, collation or length. It has the same values. */
     public SqlType plain() {
-        return new SqlType(
-                kind, precision, scale, members.stream().map(Column::plain).toList());
+        return new SqlType(kind, precision, scale, members.stream().map(Column::plain).toList()).withLength(0);
     }
 }

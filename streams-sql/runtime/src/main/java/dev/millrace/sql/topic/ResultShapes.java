@@ -66,6 +66,7 @@ public record ResultShapes(boolean readable) {
             return new Shape.ListOf(element.withNearestType());
         }
         return switch (type.kind()) {
+            case STRING -> new Shape.Scalar(type.kind(), null, Conversion.NONE, type.length(), 0, false);
             case DURATION, INTERVAL, UUID, JSON ->
                 type.equals(SqlType.JSONB) ? shape : ((Shape.Scalar) shape).withNearestType();
             default -> shape;

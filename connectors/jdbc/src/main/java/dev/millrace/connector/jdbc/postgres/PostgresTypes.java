@@ -89,6 +89,7 @@ public final class PostgresTypes implements SqlTypes {
     public String declaration(Column column, List<Column> keys) {
         String usual = TABLE.declaration(column);
         return switch (column.valueType()) {
+            case STRING -> column.charLength() > 0 ? "CHARACTER(" + column.charLength() + ")" : usual;
             case DECIMAL -> column.precision() > PRECISION_MAX ? "NUMERIC" : usual;
             case DURATION -> ConnectTypes.logicalType(column.type()) == LogicalType.MICRO_DURATION ? "INTERVAL" : usual;
             case JSON -> column.wantsNearestType() && column.key() ? "TEXT" : usual;

@@ -31,6 +31,12 @@ public record Column(String name, Schema type, boolean key) {
         return NearestType.isWanted(type);
     }
 
+    /** Returns the n of text that stands for a {@code char(n)}; otherwise 0. */
+    public int charLength() {
+        String length = ConnectTypes.parameters(type).getOrDefault(LogicalType.CHAR_LENGTH, "");
+        return length.matches("\\d{1,7}") ? Integer.parseInt(length) : 0;
+    }
+
     /** Returns whether a timestamp comes as text with its zone. */
     public boolean isZoned() {
         return ConnectTypes.logicalType(type) == LogicalType.ZONED_TIMESTAMP;

@@ -27,7 +27,8 @@ final class Casts {
         } else if (type.matches("(char|character|bpchar)(\\([1-9]\\d{0,7}\\))?")) {
             // Like a column of this type, the value has no blanks at its end.
             String length = type.contains("(") || type.equals("bpchar") ? type.replaceFirst("\\w+", "") : "(1)";
-            return call("rtrim", of(value, "varchar" + length));
+            Expression text = call("rtrim", of(value, "varchar" + length));
+            return Functions.cast(text, text.type().withLength(length.isEmpty() ? 0 : Integer.parseInt(length.replaceAll("\\D", ""))));
         } else if (type.startsWith("interval ")) {
             if (!(value instanceof Literal literal) || value.type().kind() != ValueType.STRING) {
                 throw new SqlException("a cast to " + type + " is supported only for a literal: cast to interval");

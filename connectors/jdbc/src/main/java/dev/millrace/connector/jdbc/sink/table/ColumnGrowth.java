@@ -151,7 +151,8 @@ public final class ColumnGrowth {
                     && field != null
                     && ConnectTypes.valueType(field) == ValueType.STRING
                     && column.type().kind() != ColumnType.Kind.TEXT
-                    && types.holdsAsText(column.type());
+                    && types.holdsAsText(column.type())
+                    && !holdsChar(column.type(), new Column(column.name(), field, false).charLength());
         }
         if (made.sourceType().isEmpty() || ofSource.type().equals(made.sourceType())) {
             return false;
@@ -174,6 +175,10 @@ public final class ColumnGrowth {
                     Printable.line(ofSource.type()));
         }
         return isWider;
+    }
+
+    private static boolean holdsChar(ColumnType column, int length) {
+        return column.kind() == ColumnType.Kind.PADDED_TEXT && length > 0 && length <= column.size();
     }
 
     private boolean isHistory(TableName table) {
