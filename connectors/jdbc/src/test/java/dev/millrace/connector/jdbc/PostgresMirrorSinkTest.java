@@ -3,8 +3,10 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.type.LogicalType;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
@@ -126,5 +128,25 @@ class PostgresMirrorSinkTest extends MirrorSinkSuite {
                         rows(
                                 "select relname, reloptions, has_any_column_privilege('pg_monitor', oid, 'select') from pg_class where relname in ('mine', 'further')"))
                 .containsExactlyInAnyOrder("mine {security_barrier=true} f", "further null t");
+    }
+
+    private void writeChar(int id, int length, String value) {
+        copy.add(
+                "t",
+                id,
+                SchemaBuilder.string()
+                        .parameter(LogicalType.CHAR_LENGTH, "" + length)
+                        .build(),
+                value);
+        write();
+    }
+
+    @Test
+    void a_char_of_a_query_is_padded_and_grows_with_its_length() {
+        writeChar(1, 2, "a");
+        assertThat(rows("select concat(v, '.') from t")).containsExactly("a .");
+
+        writeChar(2, 4, "abc");
+        assertThat(rows("select concat(v, '.') from t order by v")).containsExactly("a   .", "abc .");
     }
 }
