@@ -31,9 +31,11 @@ public record JdbcUrl(String url, Map<String, String> login) {
     private static final String HOST =
             "(?:\\[[\\w:.%]++]|(?:[\\w.-]|" + REFERENCE + ")*+)(?::(?:\\d++|" + REFERENCE + "))?";
 
+    private static final String PARAMETER = "(?:[\\w.-]++|" + REFERENCE + ")(?:=[^&]*+)?";
+
     /** The login is the shortest beginning behind which the rest is valid. So a password may contain any character. */
     private static final Pattern FORM = Pattern.compile("(?s)\\w+://(?:(?<login>.*?)@)??(?<hosts>" + HOST + "(?:,"
-            + HOST + ")*)(?:/(?<database>[^?@]*))?(?:\\?(?<query>.*))?");
+            + HOST + ")*)(?:/(?<database>[^?@]*))?(?:\\?(?<query>(?:" + PARAMETER + "|&)*+))?");
 
     /** The parameters of libpq, and Prisma's {@code schema}, for which the driver has other names. */
     private static final Map<String, String> POSTGRES_NAMES = Map.of(
@@ -72,8 +74,9 @@ public record JdbcUrl(String url, Map<String, String> login) {
         login.keySet().retainAll(List.of("user", "password"));
         given.keySet().removeAll(login.keySet());
 
-        String hosts = Objects.requireNonNullElse(given.remove("host"), parts.group("hosts"));
-        String port = given.remove("port");
+        String named = Objects.requireNonNullElse(given.remove("host"), parts.group("hosts"));
+        String hosts = Objects.requireNonNullElse(given.remove("hostaddr"), named);
+        String ports = Objects.requireNonNullElse(given.remove("port"), "");
         if (hosts.contains("/")) {
             return new JdbcUrl(url, Map.of()); // It names the folder of a Unix socket, which no driver opens.
         }
@@ -94,13 +97,23 @@ public record JdbcUrl(String url, Map<String, String> login) {
                 "jdbc:%s://%s/%s%s"
                         .formatted(
                                 isPostgres ? "postgresql" : "mysql",
-                                (hosts.isEmpty() ? "localhost" : hosts)
-                                        .replaceAll(
-                                                "(?<!:\\d{1,5})(?=,|$)",
-                                                port == null || !port.matches("\\d+") ? "" : ":" + port),
+                                withPorts(hosts.isEmpty() ? "localhost" : hosts, ports),
                                 isPostgres ? encoded(given.getOrDefault("dbname", decoded(database))) : database,
                                 query.isEmpty() ? "" : "?" + query),
                 login);
+    }
+
+    /** Gives each host that lacks a port its own from a list, or the list's only one. */
+    private static String withPorts(String hosts, String list) {
+        String[] each = hosts.split(",", -1);
+        String[] ports = list.split(",", -1);
+        for (int at = 0; at < each.length; at++) {
+            String port = ports[Math.min(at, ports.length - 1)];
+            if (!port.isEmpty() && !each[at].matches(".*:(\\d+|" + REFERENCE + ")")) {
+                each[at] += ":" + port;
+            }
+        }
+        return String.join(",", each);
     }
 
     /** Returns the decoded login and parameters. */

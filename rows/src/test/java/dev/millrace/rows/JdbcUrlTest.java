@@ -17,6 +17,8 @@ class JdbcUrlTest {
             PostgreSQL://u@[::1]:5433/a+b%20c                        | jdbc:postgresql://[::1]:5433/a%2Bb+c
             postgresql://a:1,b/shop?target_session_attrs=read-write  | jdbc:postgresql://a:1,b/shop?targetServerType=primary
             postgresql:///?host=a,b&port=6432&dbname=shop            | jdbc:postgresql://a:6432,b:6432/shop
+            postgresql://a,b/shop?port=5433,5434                     | jdbc:postgresql://a:5433,b:5434/shop
+            postgresql://u@/shop?hostaddr=192.0.2.7                  | jdbc:postgresql://192.0.2.7/shop
             postgresql://db/s?sslmode=require&channel_binding=require| jdbc:postgresql://db/s?sslmode=require&channelBinding=require
             postgresql://db/s?options=-c%20a%3Db&schema=sales        | jdbc:postgresql://db/s?options=-c+a%3Db&currentSchema=sales
             postgresql://u:${file:/a/b:c}@${env:HOST}:5432/s         | jdbc:postgresql://${env:HOST}:5432/s
@@ -36,6 +38,8 @@ class JdbcUrlTest {
     @CsvSource(delimiter = '|', textBlock = """
             me%40corp:p%2Fw%40d@db/shop       | p/w@d
             me@corp:p/w@d#?+:x@db/shop        | p/w@d#?+:x
+            me%40corp:a@b?c@db/shop           | a@b?c
+            me%40corp:12?x@db/shop            | 12?x
             me%40corp:100%@db/shop            | 100%
             me%40corp:123/x@db:5432/shop      | 123/x
             db:5432/shop?user=me@corp&password=a+b | a+b

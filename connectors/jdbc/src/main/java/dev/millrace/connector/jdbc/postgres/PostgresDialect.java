@@ -202,6 +202,12 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public String explain(SQLException failure, String url) {
+        if (String.valueOf(failure.getMessage()).endsWith("targetServerType: primary")) {
+            // The driver takes a server for a standby if the session's transactions are read-only by default.
+            return "no host of " + shown(url)
+                    + " is a primary; if the user's transactions are read-only by default, add"
+                    + " options=-c%20default_transaction_read_only%3Doff to the URL";
+        }
         return FailureKind.state(failure).equals("3D000")
                 ? "there is no database at " + shown(url) + "; create it first"
                 : Printable.line(message(failure));
