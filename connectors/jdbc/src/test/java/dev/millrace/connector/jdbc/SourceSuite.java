@@ -311,4 +311,17 @@ abstract class SourceSuite extends SourceFixture {
         source.set("table.without.customers=notes");
         assertThatThrownBy(() -> source.start().readAll()).hasMessageContaining("may have been renamed");
     }
+
+    @Test
+    void a_copy_of_a_masked_table_is_read_only_when_it_is_named() {
+        sql(
+                "create table clients (id int primary key, city varchar(9), notes varchar(9))",
+                "create table clients_old (id int primary key, notes varchar(9))",
+                "insert into clients_old values (1, 'a')");
+        source.set("mode=auto", "poll.interval.ms=-1", "table.without.clients=notes");
+        assertThatThrownBy(() -> source.start().readAll()).hasMessageContaining("looks like a copy of");
+
+        source.set("table.whitelist=clients,clients_old");
+        assertThat(ids(source.start().readAll())).containsExactly(1);
+    }
 }

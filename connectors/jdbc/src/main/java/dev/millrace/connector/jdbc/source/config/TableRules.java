@@ -174,6 +174,27 @@ public final class TableRules {
         }
     }
 
+    /**
+     * Refuses a table without masks that may be a copy of the table of these rules, as a detached partition or a renamed predecessor is. It has one of
+     * the masked columns, and the two differ only in some further columns of one.
+     */
+    public void refuseCopy(Object masked, Set<String> ofMasked, Object table, List<String> columns) {
+        List<String> shared = columns.stream().filter(ofMasked::contains).toList();
+        if (shared.size() == Math.min(columns.size(), ofMasked.size())
+                && 2 * shared.size() > Math.max(columns.size(), ofMasked.size())) {
+            for (String column : shared) {
+                settingThatMasks(column).ifPresent(setting -> {
+                    throw SettingException.of(
+                            setting,
+                            "{} has no mask, and looks like a copy of {} with its column {}; give it one too, exclude it, or name it among the tables to take it whole",
+                            table,
+                            masked,
+                            Printable.line(column));
+                });
+            }
+        }
+    }
+
     /** Returns whether there are masks, and others than those of earlier rules. */
     public boolean differInMasksFrom(TableRules earlier) {
         return hasMasks() && !masks().equals(earlier.masks());

@@ -14,6 +14,7 @@ import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the mode {@code auto} read each row once, though a query on a PostgreSQL table includes its partitions and the tables
- * that inherit from it. Other modes read each table as it answers, as other sources do. Immutable.
+ * that inherit from it. Other modes read each table as it answers, as other sources do. One thread.
  */
 public final class Inheritance {
 
@@ -37,6 +38,8 @@ public final class Inheritance {
 
     /** The tables of the administrator's publication, without their partitions; null without one. */
     private final @Nullable Map<TableName, Published> published;
+
+    private @Nullable Map<QualifiedName, Set<String>> maskedTables;
 
     /** Searches the database for the tables to read, as if none had an offset. */
     public Inheritance(SourceConfig config, Relations relations) {
@@ -151,10 +154,30 @@ public final class Inheritance {
             config.rules.forAny(relatives(table)).forNone(List.of(table)).refuseRelative(name);
             if (!config.tables.names(table)) {
                 config.rules.forNone(types.keySet()).refuseHeir(name, relation.columnNames());
+                maskedTables()
+                        .forEach((masked, columns) -> config.rules
+                                .forAny(List.of(masked))
+                                .refuseCopy(masked, columns, name, relation.columnNames()));
             }
         }
         PositionColumns.requireSent(config, relation, rules);
         return hasRowsOfChildren(table) && relations.repeatsKey(relation) ? relation.withoutKey() : relation;
+    }
+
+    /** Returns the columns of each table that has masks. */
+    private Map<QualifiedName, Set<String>> maskedTables() {
+        if (maskedTables == null) {
+            maskedTables = new LinkedHashMap<>();
+            for (QualifiedName table : types.keySet()) {
+                Catalog.Table found = config.rules.forAny(List.of(table)).hasMasks()
+                        ? relations.catalog().find(table.name(), Catalog.STORED)
+                        : null;
+                if (found != null) {
+                    maskedTables.put(table, found.columns().keySet());
+                }
+            }
+        }
+        return maskedTables;
     }
 
     /** Returns the tables that have the rows of this one, and those whose rows are read with it. */

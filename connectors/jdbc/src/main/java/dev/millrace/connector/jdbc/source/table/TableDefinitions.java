@@ -173,6 +173,10 @@ public final class TableDefinitions {
     /** Hashes are as unique as their values, but fulfil no condition, and have no operators of another type. */
     private static boolean outlastsMasks(Constraint constraint, Restriction restriction) {
         boolean takesHashes = constraint.kind() != Constraint.Kind.CHECK && constraint.parent() == null;
+        String besideColumns = constraint.sql().replaceFirst("(?is)^.*?(\\b(WHERE|INCLUDE)\\b|$)", "");
+        if (restriction.isMaskedIn(besideColumns)) {
+            return false;
+        }
         return constraint.columns().isEmpty()
                 ? !restriction.isMaskedIn(constraint.sql())
                 : constraint.columns().stream()
