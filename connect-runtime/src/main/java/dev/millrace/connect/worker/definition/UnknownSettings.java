@@ -39,6 +39,8 @@ public final class UnknownSettings {
     /** A longer list of settings would hide the message. */
     private static final int LISTED_MAX = 40;
 
+    private static final int FURTHER_WORD_EDITS_MAX = 3;
+
     /** Each costs a comparison with all known names, and a request can have 50,000. */
     static final int MISTAKES_MAX = 100;
 
@@ -169,7 +171,12 @@ public final class UnknownSettings {
 
     /** Returns the nearest known name. The common prefix is left out, because longer names may differ in more letters. */
     private Optional<String> nearest(String setting, String prefix) {
-        return NearestName.of(setting.substring(prefix.length()), namesAfter(prefix))
+        String rest = setting.substring(prefix.length());
+        return NearestName.of(rest, namesAfter(prefix))
+                // A further word may be the user's own, such as the name of a table.
+                .filter(name -> wordsIn(name) >= wordsIn(rest)
+                        || NearestName.within(FURTHER_WORD_EDITS_MAX, rest, List.of(name))
+                                .isPresent())
                 .map(prefix::concat);
     }
 
@@ -178,6 +185,10 @@ public final class UnknownSettings {
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> name.substring(prefix.length()))
                 .toList();
+    }
+
+    private static int wordsIn(String setting) {
+        return setting.split("\\.", -1).length;
     }
 
     private boolean beginsLikeAnOwn(String setting) {

@@ -141,4 +141,12 @@ class UnknownSettingsTest {
 
         assertThat(CHECK.in(config)).hasSize(UnknownSettings.MISTAKES_MAX);
     }
+
+    @Test
+    void leave_out_a_name_that_ends_with_a_word_of_the_user() {
+        Set<String> own = Set.of("table.shared");
+
+        assertThat(new UnknownSettings(own, own, _ -> true).in(Map.of("table.where.w", "a > 1")))
+                .isEmpty();
+    }
 }
