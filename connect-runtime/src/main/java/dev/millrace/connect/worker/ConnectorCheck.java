@@ -73,6 +73,17 @@ public record ConnectorCheck(
         return found;
     }
 
+    /**
+     * Returns the bytes that a source's tables take in its own system; 0 if that does not tell them.
+     *
+     * @throws ConnectException if the source can't be asked
+     */
+    public long storedBytes(Map<String, String> source) {
+        try (Secrets secrets = new Secrets(worker, plugins)) {
+            return new TableCheck(worker, new ConfiguredPlugins(worker, plugins), secrets).storedBytes(source);
+        }
+    }
+
     /** Returns whether a value refers to a config provider. */
     public static boolean hasReference(String value) {
         return REFERENCE.matcher(value).find();

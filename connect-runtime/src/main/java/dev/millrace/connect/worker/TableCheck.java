@@ -91,6 +91,13 @@ public final class TableCheck {
                 .toList();
     }
 
+    /** See {@link TableSource#storedBytes}. */
+    long storedBytes(Map<String, String> config) {
+        return is(TableSource.class, config)
+                ? ask(TableSource.class, "storedBytes", config, TableSource::storedBytes)
+                : 0;
+    }
+
     /** Returns the result of {@link #describe}; none after a failure, which the source's validation or its task reports. */
     List<Table> knownTables(Map<String, String> config) {
         return described.computeIfAbsent(config, absent -> {

@@ -21,6 +21,15 @@ public interface TableSource extends RereadableSource, PluginVersion {
         return describe(settings);
     }
 
+    /**
+     * Returns the bytes that the source's own system takes for the rows of the tables, as far as it tells them without a reading.
+     *
+     * @throws org.apache.kafka.common.KafkaException when the source can't be read
+     */
+    default long storedBytes(Map<String, String> settings) {
+        return 0;
+    }
+
     /** Returns whether records with equal keys are versions of one row. The worker then replays no outdated dead letter. */
     default boolean keysIdentifyRows() {
         return false;

@@ -117,4 +117,9 @@ public class JdbcSourceConnector extends SourceConnector implements TableSource 
     public List<Table> describe(Map<String, String> settings, OffsetStorageReader offsets) {
         return TableDescriptions.of(translation.apply(settings), offsets);
     }
+
+    @Override
+    public long storedBytes(Map<String, String> settings) {
+        return TableDescriptions.storedBytes(translation.apply(settings));
+    }
 }

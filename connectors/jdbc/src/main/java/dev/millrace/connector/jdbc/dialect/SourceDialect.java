@@ -88,6 +88,11 @@ public interface SourceDialect {
         return null;
     }
 
+    /** Returns a query for the bytes of a table without its indexes, with schema and name as parameters; null if the database has none. */
+    default @Nullable String storedBytesQuery() {
+        return null;
+    }
+
     /** Returns a query for schema and name of the tables of which policies hide rows from this user, or null. */
     default @Nullable String restrictedTablesQuery() {
         return null;

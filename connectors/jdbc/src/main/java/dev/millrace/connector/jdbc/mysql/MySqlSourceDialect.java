@@ -139,6 +139,11 @@ record MySqlSourceDialect(SqlTypes types) implements SourceDialect {
     }
 
     @Override
+    public String storedBytesQuery() {
+        return "SELECT data_length FROM information_schema.tables WHERE table_schema = ? AND table_name = ?";
+    }
+
+    @Override
     public String collationsQuery(List<String> columns, String from, String alias) {
         return "SELECT NULL, COLLATION(%s) FROM (SELECT 1) one LEFT JOIN (SELECT %s %s LIMIT 0) %s ON FALSE"
                 .formatted(String.join("), COLLATION(", columns), String.join(", ", columns), from, alias);

@@ -28,6 +28,16 @@ import org.postgresql.PGStatement;
 /** Reads PostgreSQL. */
 record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
 
+    /** Lists a table, given by its schema and name, with all its partitions. */
+    private static final String WITH_PARTS = """
+            WITH RECURSIVE parts AS (
+              SELECT c.oid, c.relkind, c.reltuples FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+              WHERE n.nspname = ? AND c.relname = ?
+              UNION ALL
+              SELECT c.oid, c.relkind, c.reltuples FROM parts p
+              JOIN pg_inherits i ON i.inhparent = p.oid AND p.relkind = 'p' JOIN pg_class c ON c.oid = i.inhrelid)
+            """;
+
     /** Types whose text is short, though the driver reports no length. */
     private static final Set<String> SHORT_TYPES = Set.of("uuid", "inet", "cidr", "macaddr", "interval", "money");
 
@@ -142,15 +152,14 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
     /** A table that was never analyzed has only the figure of the activity statistics. A partitioned table has none. */
     @Override
     public String rowEstimateQuery() {
-        return """
-                WITH RECURSIVE parts AS (
-                  SELECT c.oid, c.relkind, c.reltuples FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-                  WHERE n.nspname = ? AND c.relname = ?
-                  UNION ALL
-                  SELECT c.oid, c.relkind, c.reltuples FROM parts p
-                  JOIN pg_inherits i ON i.inhparent = p.oid AND p.relkind = 'p' JOIN pg_class c ON c.oid = i.inhrelid)
+        return WITH_PARTS + """
                 SELECT CAST(sum(GREATEST(reltuples::bigint, pg_stat_get_live_tuples(oid))) AS bigint) FROM parts
                 WHERE relkind IN ('r', 'm') HAVING count(*) > 0""";
+    }
+
+    @Override
+    public String storedBytesQuery() {
+        return WITH_PARTS + "SELECT CAST(sum(pg_table_size(oid)) AS bigint) FROM parts";
     }
 
     @Override

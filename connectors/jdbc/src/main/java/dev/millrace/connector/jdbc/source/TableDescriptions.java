@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -49,6 +50,21 @@ public final class TableDescriptions {
                 database ->
                         described.addAll(new TableDescriptions(config, config.relationsOf(database), offsets).all()));
         return described;
+    }
+
+    /** See {@link dev.millrace.rows.contract.TableSource#storedBytes}. */
+    public static long storedBytes(Map<String, String> settings) {
+        SourceConfig config = new SourceConfig(settings);
+        var bytes = new AtomicLong();
+        if (config.query == null) {
+            config.connection.check(false, database -> {
+                Relations relations = config.relationsOf(database);
+                new Inheritance(config, relations)
+                        .names()
+                        .forEach(table -> bytes.addAndGet(relations.storedBytes(table)));
+            });
+        }
+        return bytes.get();
     }
 
     private List<Table> all() {

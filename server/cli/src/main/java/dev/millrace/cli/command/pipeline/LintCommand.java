@@ -22,13 +22,16 @@ import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +39,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /** {@code millrace lint}: checks files against the plugins on this machine, without a server. */
 public final class LintCommand extends ResultCommand {
@@ -52,8 +56,10 @@ public final class LintCommand extends ResultCommand {
                 .addOption(DeclarationArgument.setOption())
                 .addOption(DryRunOptions.pluginPathOption())
                 .addOption(Command.flag("allow-unknown", "Report an unknown setting as a warning instead of an error."))
-                .addOption(Command.flag(
-                        "deep", "Also run the plugins' own checks, which may open files and connections."));
+                .addOption(
+                        Command.flag(
+                                "deep",
+                                "Also run the plugins' own checks, which may open files and connections, and compare the size of mirrors with the free disk."));
     }
 
     @Override
@@ -80,7 +86,10 @@ public final class LintCommand extends ResultCommand {
                 plugins,
                 new FoundTables(plan.ends())::clashes,
                 RunDescriptions.offsetsOfRuns(declaration, invocation.workingFolder()));
-        List<Diagnostic> problems = check.lint(configs, deep::contains);
+        List<Diagnostic> problems = new ArrayList<>(check.lint(configs, deep::contains));
+        if (invocation.has("deep") && problems.stream().noneMatch(Diagnostic::blocks)) {
+            problems.addAll(checkRoom(invocation, configs, check));
+        }
         Stream<Finding> settings = Stream.concat(problems.stream(), plan.warnings().stream())
                 .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(
@@ -89,6 +98,32 @@ public final class LintCommand extends ResultCommand {
                         .sorted(Comparator.comparing((Finding finding) -> String.valueOf(finding.file()))
                                 .thenComparing(finding -> Objects.requireNonNullElse(finding.line(), 0)))
                         .toList());
+    }
+
+    /** Returns a warning if the disk is too small for the mirrors, and otherwise only notes their size. */
+    private static List<Diagnostic> checkRoom(
+            Invocation invocation, Map<String, Map<String, String>> configs, ConnectorCheck check) {
+        List<Diagnostic> found = new ArrayList<>();
+        Map<String, Long> bytes = new HashMap<>();
+        configs.forEach((name, config) -> {
+            try {
+                bytes.put(name, Mirror.isEnabled(config) ? check.storedBytes(config) : 0);
+            } catch (ConnectException e) {
+                found.add(Diagnostic.warning(name, "the size of its tables is not known: " + e.getMessage()));
+            }
+        });
+        TopicRoom room = TopicRoom.in(
+                invocation.path("data"),
+                bytes.values().stream().mapToLong(each -> each).sum());
+        if (room.expectedBytes() > 0) {
+            String largest = Collections.max(bytes.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
+            room.shortage()
+                    .ifPresentOrElse(
+                            shortage -> found.add(Diagnostic.warning(largest, shortage)),
+                            () -> invocation.progress("note: " + room.describe()));
+        }
+        return found;
     }
 
     /** Returns whether a part is a job, or of the short form with its data in files that no worker may have locked. */

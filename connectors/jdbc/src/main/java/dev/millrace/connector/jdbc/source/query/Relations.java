@@ -272,6 +272,14 @@ public record Relations(Session session, Dialect dialect) {
         }
     }
 
+    /** Returns the bytes that the server takes for a table's rows; 0 if it does not tell them. */
+    public long storedBytes(TableName table) {
+        String query = session.dialect().storedBytesQuery();
+        return query == null || table.schema() == null
+                ? 0
+                : session.query(new Sql(query, List.copyOf(table.parts())), rows -> rows.next() ? rows.getLong(1) : 0);
+    }
+
     private @Nullable String rowId(TableName table) {
         String query = session.dialect().rowIdQuery();
         List<String> names = query == null
