@@ -103,7 +103,10 @@ class MirrorWorkloadIT {
     enum Database {
         MARIADB,
         MYSQL,
+        POSTGRES_13,
         POSTGRES_15,
+        POSTGRES_16,
+        POSTGRES_17,
         POSTGRES_18
     }
 
@@ -123,6 +126,9 @@ class MirrorWorkloadIT {
             case MARIADB -> BinlogSource.mariaDb(terminal);
             case MYSQL -> BinlogSource.mySql(terminal);
             case POSTGRES_15 -> new PostgresSource(terminal, PostgresSource.RELEASE_15);
+            case POSTGRES_13 -> new PostgresSource(terminal, PostgresSource.release(13));
+            case POSTGRES_16 -> new PostgresSource(terminal, PostgresSource.release(16));
+            case POSTGRES_17 -> new PostgresSource(terminal, PostgresSource.release(17));
             case POSTGRES_18 -> new PostgresSource(terminal, PostgresSource.RELEASE_18);
         };
         run(server, 1, () -> {});

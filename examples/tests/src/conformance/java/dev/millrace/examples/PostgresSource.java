@@ -19,7 +19,7 @@ import org.jdbi.v3.core.Jdbi;
 final class PostgresSource implements SourceServer {
 
     static final Path RELEASE_15 = Path.of("/usr/lib/postgresql/15/bin");
-    static final Path RELEASE_18 = SourceServer.installed("postgresql-18");
+    static final Path RELEASE_18 = release(18);
 
     static final String SLOTS_AND_PUBLICATIONS =
             "SELECT slot_name FROM pg_replication_slots UNION ALL SELECT pubname FROM pg_publication";
@@ -32,10 +32,17 @@ final class PostgresSource implements SourceServer {
     private final Deque<Integer> running = new ArrayDeque<>();
 
     PostgresSource(Terminal terminal, Path programs) throws IOException {
-        assumeTrue(Files.isDirectory(programs), "no PostgreSQL in " + programs + ": .ci/run installs it");
+        assumeTrue(
+                Files.isDirectory(programs),
+                "no PostgreSQL in " + programs + ": CONTRIBUTING.md says how to install it");
         this.terminal = terminal;
         this.programs = programs;
         add("initdb -U postgres -A trust -E UTF8 --locale=C --no-sync");
+    }
+
+    /** Returns the programs of a release from conda-forge. */
+    static Path release(int version) {
+        return SourceServer.installed("postgresql-" + version);
     }
 
     /** Adds a standby that copies the primary's settings, and streams from its slot {@code standby}. */

@@ -2,19 +2,27 @@ package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A mirror of a PostgreSQL primary with a standby. */
 @Tag("long")
+@ParameterizedClass
+@MethodSource("releases")
 class StandbyIT {
 
     private static final String PIPELINE = """
@@ -27,6 +35,9 @@ class StandbyIT {
 
     private static final String READ_AGAIN = "All tables are read again";
 
+    @Parameter
+    int release;
+
     @TempDir
     Path folder;
 
@@ -35,11 +46,15 @@ class StandbyIT {
     private LocalServer millrace;
     private String target;
 
+    static List<Integer> releases() {
+        return Sample.isWhole() ? List.of(16, 17, 18) : List.of(18);
+    }
+
     @BeforeEach
     void start() throws IOException {
         terminal = new Terminal(folder);
         target = "jdbc:sqlite:" + folder.resolve("copy.db");
-        servers = new PostgresSource(terminal, PostgresSource.RELEASE_18);
+        servers = new PostgresSource(terminal, PostgresSource.release(release));
         Sql.execute(servers.url(0), """
             CREATE TABLE orders (id int PRIMARY KEY); INSERT INTO orders VALUES (1); CREATE PUBLICATION analytics FOR ALL TABLES;
             ALTER SYSTEM SET hot_standby_feedback = on""");
@@ -88,6 +103,7 @@ class StandbyIT {
 
     @Test
     void an_absent_standby_holds_the_changes_back_and_a_promoted_one_continues() throws IOException {
+        assumeTrue(release >= 17, "slots are copied from release 17 on");
         holdChangesForStandby();
         mirror(servers.url(), true);
         awaitCopyOfSlot();
@@ -109,6 +125,7 @@ class StandbyIT {
     @Test
     @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void a_mirror_that_was_ahead_of_the_promoted_standby_says_so_and_compares() throws IOException {
+        assumeTrue(release >= 17, "slots are copied from release 17 on");
         mirror(servers.url(), true);
         awaitCopyOfSlot();
         servers.stopStandby();
