@@ -55,6 +55,9 @@ public final class Comparison {
     private boolean hasForeignRows;
     private boolean ignoresTopic;
 
+    /** The offsets from which the topic's records are changes that {@link #onChange} has not been told of; null if there are none. */
+    private @Nullable List<Long> changesFrom;
+
     public Comparison(
             Snapshot snapshot,
             TopicReader topic,
@@ -86,6 +89,11 @@ public final class Comparison {
         if (!difference.addChange(key) && changed.add(ByteBuffer.wrap(key))) {
             changedBytes += CHANGE_OVERHEAD_BYTES + key.length;
         }
+    }
+
+    /** Leaves the keys of all records from these offsets on as they are. Call it before the first step. */
+    void keepChangesFrom(List<Long> offsets) {
+        changesFrom = offsets;
     }
 
     /** Returns whether further changes should wait for the end. */
@@ -140,6 +148,11 @@ public final class Comparison {
 
     private void addRecord(ConsumerRecord<byte[], byte[]> record) {
         if (records.owns(record)) {
+            if (changesFrom != null
+                    && (record.partition() >= changesFrom.size()
+                            || record.offset() >= changesFrom.get(record.partition()))) {
+                difference.addChange(record.key());
+            }
             byte[] keyless = MirrorRecords.keylessRow(record);
             difference.addRecord(
                     place(record.partition(), record.offset()),

@@ -21,14 +21,20 @@ public final class LogRelay {
     /** The log waits for so many steps of a comparison, so that the changes of a small table are one group. */
     private static final int GROUP_STEPS_MAX = 500;
 
-    /** A TRUNCATE may come in the middle of another table's comparison, so each has a workspace. */
-    public record Ports(Round.Workspace readings, Round.Workspace changes, Scratch keys) implements AutoCloseable {
-        /** Frees the files. They can be used again. */
+    /**
+     * A TRUNCATE may come in the middle of another table's comparison, so each has a workspace.
+     *
+     * @param rows has those of the present reading
+     */
+    public record Ports(Round.Workspace readings, Round.Workspace changes, Scratch keys, KeptScratch rows)
+            implements AutoCloseable {
+        /** Closes the files. They can be used again. */
         @Override
         public void close() {
             readings.scratch().close();
             changes.scratch().close();
             keys.close();
+            rows.close();
         }
     }
 
@@ -38,6 +44,7 @@ public final class LogRelay {
     private final MirrorRecords records;
     private final MirrorOutput out;
     private final DeliveredKeys delivered;
+    private final Checkpoints checkpoints;
     private final Queue<SourceEvent> input = new ArrayDeque<>();
 
     /** Work for which the input waits. Each step tells whether more is left. */
@@ -79,6 +86,7 @@ public final class LogRelay {
         this.records = records;
         this.out = out;
         this.delivered = new DeliveredKeys(ports.keys());
+        this.checkpoints = new Checkpoints(ports.rows(), offsets, out);
     }
 
     public boolean hasCaughtUp() {
@@ -136,6 +144,7 @@ public final class LogRelay {
         setTime(roundTime);
         if (!round.step()) {
             out.store(aside);
+            checkpoints.clear();
             endRound();
             return true;
         }
@@ -163,13 +172,17 @@ public final class LogRelay {
                             event instanceof SourceEvent.Changes changes ? changes.records().stream() : Stream.empty())
                     .map(SourceRecord::topic)
                     .distinct()
-                    .filter(topic ->
-                            !delivered.knows(topic) && (conversion.hasTransformations() || filtered.contains(topic)))
+                    .filter(topic -> !delivered.knows(topic) && keepsTombstonesBack(topic))
                     .forEach(topic -> afterCommit(
                             topic,
                             () -> urgent.add(
                                     delivered.learn(topic, ports.changes().topics(), records))));
         }
+    }
+
+    /** Returns whether a topic gets only some rows of its table, and so no tombstones for the others. */
+    private boolean keepsTombstonesBack(String topic) {
+        return conversion.hasTransformations() || filtered.contains(topic);
     }
 
     /** A topic is read as far as it is committed. A task sees to it that no group has to be divided for that. */
@@ -210,6 +223,8 @@ public final class LogRelay {
             filtered = named.topics();
         } else if (event instanceof SourceEvent.Heartbeat heartbeat) {
             out.onReadUntil(heartbeat);
+        } else if (event instanceof SourceEvent.Reached reached) {
+            out.onReached(reached);
         } else if (event instanceof SourceEvent.CaughtUp) {
             hasCaughtUp = true;
         } else if (round != null) { // The rows of a cancelled reading may still arrive.
@@ -225,6 +240,8 @@ public final class LogRelay {
             conversion.addRows(notesKeys ? new ArrayList<>(rows.records()) : rows.records(), reading);
         } else if (event instanceof SourceEvent.Progress progress && reading.sendsAtOnce(progress.topic())) {
             out.store(progress.offset());
+        } else if (event instanceof SourceEvent.Checkpoint checkpoint) {
+            reading.checkpoint(checkpoint, !keepsTombstonesBack(checkpoint.topic()));
         } else if (event instanceof SourceEvent.Compare compare) {
             reading.include(compare.topics());
             reading.leaveGroupOpen();
@@ -232,6 +249,7 @@ public final class LogRelay {
             isInTransaction = true;
             urgent.add(reading::step);
             urgent.add(() -> {
+                checkpoints.clear();
                 endRound();
                 return false;
             });
@@ -243,11 +261,14 @@ public final class LogRelay {
     }
 
     private void beginRound(SourceEvent.Read read) {
-        round = new Round(read.kind(), ports.readings(), offsets, records, out);
+        if (read.kind() != SourceEvent.Read.Kind.CONTINUED) {
+            checkpoints.clear();
+        }
+        round = new Round(read.kind(), ports.readings(), offsets, records, out, checkpoints);
         roundTopics = read.topics();
         roundTime = time;
         round.listen(this::isNews);
-        if (read.kind() == SourceEvent.Read.Kind.AMID_CHANGES) {
+        if (read.kind() == SourceEvent.Read.Kind.AMID_CHANGES || read.kind() == SourceEvent.Read.Kind.CONTINUED) {
             round.include(read.topics());
         }
     }

@@ -86,7 +86,13 @@ public final class MirrorOffsets implements MirrorOffsetReader {
                 Objects.toString(offset.get(OTHER_COLUMNS), ""));
     }
 
-    private Map<String, ?> last(Map<String, ?> partition) {
+    /** Makes it look as if a partition had no offset. */
+    void forget(Map<String, ?> partition) {
+        own.remove(partition);
+        uncommitted.remove(partition);
+    }
+
+    Map<String, ?> last(Map<String, ?> partition) {
         return uncommitted.getOrDefault(partition, own.getOrDefault(partition, Map.of()));
     }
 

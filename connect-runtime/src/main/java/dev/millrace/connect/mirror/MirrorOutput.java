@@ -23,6 +23,9 @@ public interface MirrorOutput {
     /** Notes that the records so far have all changes of the source up to a time. */
     void onReadUntil(SourceEvent.Heartbeat heartbeat);
 
+    /** Notes that the records so far make up the state at a position of the source's log. */
+    void onReached(SourceEvent.Reached reached);
+
     void store(SourceEvent.Offset offset);
 
     /** Begins the records that a target applies together, unless such a group is open. */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -44,7 +45,11 @@ public final class Round {
         SourceRecord changing;
 
         /** Whether the topic will have the snapshot's rows and no others. */
-        boolean isWhole = kind != Read.Kind.RESUMED;
+        boolean isWhole = kind != Read.Kind.RESUMED && kind != Read.Kind.CONTINUED;
+
+        /** The topic's ends at the start of the reading; null if they are not known. */
+        @Nullable
+        List<Long> startEnds;
 
         @Nullable
         ProducerRecord<byte[], byte[]> definition;
@@ -54,11 +59,11 @@ public final class Round {
         @Nullable
         Rekeying rekeying;
 
-        Table(String topic, boolean isNew, TableKey key) {
-            this.snapshot = new Snapshot(topic, workspace.scratch());
+        Table(Snapshot snapshot, boolean isNew) {
+            this.snapshot = snapshot;
             this.isNew = isNew;
-            this.key = key;
-            this.changing = MirrorOffsets.changing(topic, key);
+            this.key = offsets.key(snapshot.topic());
+            this.changing = MirrorOffsets.changing(snapshot.topic(), key);
             this.comparison = new Comparison(
                     snapshot, workspace.topics(), workspace.scratch(), records, record -> send(changing, record));
         }
@@ -70,6 +75,7 @@ public final class Round {
     private final MirrorRecords records;
     private final MirrorOutput out;
     private final Set<String> known;
+    private final @Nullable Checkpoints checkpoints;
     private Consumer<ProducerRecord<byte[], byte[]>> listener = record -> {};
     private final Map<String, Table> tables = new LinkedHashMap<>();
     private final Set<String> changedTopics = new HashSet<>();
@@ -79,6 +85,18 @@ public final class Round {
     private boolean endsGroup = true;
 
     public Round(Read.Kind kind, Workspace workspace, MirrorOffsets offsets, MirrorRecords records, MirrorOutput out) {
+        this(kind, workspace, offsets, records, out, null);
+    }
+
+    /** @param checkpoints null for a round that starts over after a kill */
+    Round(
+            Read.Kind kind,
+            Workspace workspace,
+            MirrorOffsets offsets,
+            MirrorRecords records,
+            MirrorOutput out,
+            @Nullable Checkpoints checkpoints) {
+        this.checkpoints = checkpoints;
         this.kind = kind;
         this.workspace = workspace;
         this.offsets = offsets;
@@ -168,6 +186,23 @@ public final class Round {
         return kind == Read.Kind.RESUMED || (table != null && table.isNew);
     }
 
+    /**
+     * Stores how far the reading has come, if its rest can be read later. A new key is noticed only at the first row, so such a reading can't.
+     *
+     * @param showsAllChanges whether each change of the table gets a record in its topic, where the next task can find it
+     */
+    void checkpoint(SourceEvent.Checkpoint checkpoint, boolean showsAllChanges) {
+        Table table = tables.get(checkpoint.topic());
+        if (checkpoints == null || table == null || table.rekeying != null) {
+            return;
+        }
+        if (table.isNew) {
+            checkpoints.store(checkpoint, null);
+        } else if (table.startEnds != null && showsAllChanges) {
+            checkpoints.store(checkpoint, new Checkpoints.Kept(table.snapshot, table.startEnds));
+        }
+    }
+
     /** Takes the key of a change from a log. */
     void onChange(String topic, byte[] key) {
         Table table = tables.get(topic);
@@ -195,10 +230,23 @@ public final class Round {
     }
 
     private Table open(String topic) {
-        boolean isNew = kind == Read.Kind.RESUMED
-                || (kind == Read.Kind.WHOLE
-                        && workspace.topics().ends(topic).stream().allMatch(end -> end == 0));
-        return new Table(topic, isNew, offsets.key(topic));
+        Checkpoints.Kept kept = kind == Read.Kind.CONTINUED
+                ? Objects.requireNonNull(checkpoints).resume(topic)
+                : null;
+        if (kept != null) {
+            var table = new Table(kept.rows(), false);
+            table.startEnds = kept.startEnds();
+            table.comparison.keepChangesFrom(kept.startEnds());
+            return table;
+        }
+        var snapshot = new Snapshot(topic, checkpoints == null ? workspace.scratch() : checkpoints.file());
+        if (kind == Read.Kind.RESUMED || kind == Read.Kind.CONTINUED) {
+            return new Table(snapshot, true);
+        }
+        List<Long> ends = workspace.topics().ends(topic);
+        var table = new Table(snapshot, kind == Read.Kind.WHOLE && ends.stream().allMatch(end -> end == 0));
+        table.startEnds = ends.isEmpty() || out.isUncommitted(topic) ? null : ends;
+        return table;
     }
 
     /** @param read the topics of all tables that the source has, with or without rows */

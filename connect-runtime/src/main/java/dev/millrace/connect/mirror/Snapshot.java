@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
@@ -29,13 +31,20 @@ public final class Snapshot {
     private static final int ROW_OVERHEAD_BYTES = 16;
     private static final long NO_TIMESTAMP = -1;
 
+    private record Block(long position, int checksum) {}
+
     private final String topic;
     private final Scratch scratch;
     private final MessageDigest digest = MessageDigests.sha256();
     /** The digest takes a few long pieces much faster than many short ones. */
     private final ByteBuffer undigested = ByteBuffer.allocate(2 << 10);
 
-    private final List<Long> blocks = new ArrayList<>();
+    private final List<Block> blocks = new ArrayList<>();
+
+    /** Of all blocks, and the position behind them. */
+    private long checksum;
+
+    private long end;
 
     private BinaryOutput open = new BinaryOutput();
     private long openBytes;
@@ -48,6 +57,33 @@ public final class Snapshot {
     public Snapshot(String topic, Scratch scratch) {
         this.topic = topic;
         this.scratch = scratch;
+    }
+
+    /**
+     * Returns a snapshot with the rows that were {@linkplain #save saved}. Its digest is that of no table, since it lacks those rows.
+     *
+     * @throws ConnectException if the file lacks them
+     */
+    static Snapshot restore(String topic, KeptScratch file, String saved) {
+        long[] startEndChecksum =
+                Stream.of(saved.split(",", -1)).mapToLong(Long::parseLong).toArray();
+        var snapshot = new Snapshot(topic, file);
+        file.reopen(startEndChecksum[1]);
+        for (long position = startEndChecksum[0]; position < startEndChecksum[1]; position = snapshot.end) {
+            snapshot.addBlock(position, file.read(position));
+        }
+        if (snapshot.checksum != startEndChecksum[2]) {
+            throw snapshot.damaged(null);
+        }
+        snapshot.isEmpty = false;
+        snapshot.note(saved.getBytes(UTF_8));
+        return snapshot;
+    }
+
+    /** Moves all rows to the file, and returns the text by which they are {@linkplain #restore restored}. No other blocks may lie between theirs. */
+    String save() {
+        flush();
+        return (blocks.isEmpty() ? end : blocks.getFirst().position) + "," + end + "," + checksum;
     }
 
     public String topic() {
@@ -148,11 +184,24 @@ public final class Snapshot {
     /** Moves the rows in memory to the file. */
     public void flush() {
         if (openBytes > 0) {
-            blocks.add(scratch.append(open.toBytes()));
+            byte[] block = open.toBytes();
+            addBlock(scratch.append(block), block);
             open = new BinaryOutput();
             openBytes = 0;
             lastHeaders = null;
         }
+    }
+
+    private void addBlock(long position, byte[] bytes) {
+        blocks.add(new Block(position, checksumOf(bytes)));
+        checksum = 31 * checksum + blocks.getLast().checksum;
+        end = Scratch.after(position, bytes);
+    }
+
+    private static int checksumOf(byte[] bytes) {
+        var crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
     }
 
     int blockCount() {
@@ -162,7 +211,11 @@ public final class Snapshot {
 
     /** Returns the rows of a block. */
     List<ProducerRecord<byte[], byte[]>> read(int block) {
-        var input = new BinaryInput(scratch.read(blocks.get(block)), 0);
+        byte[] bytes = scratch.read(blocks.get(block).position);
+        if (checksumOf(bytes) != blocks.get(block).checksum) {
+            throw damaged(null);
+        }
+        var input = new BinaryInput(bytes, 0);
         List<ProducerRecord<byte[], byte[]>> rows = new ArrayList<>();
         Headers headers = new RecordHeaders();
         try {
@@ -180,10 +233,14 @@ public final class Snapshot {
                         topic, null, timestamp == NO_TIMESTAMP ? null : timestamp, key, value, headers));
             }
         } catch (ValueException e) {
-            throw new ConnectException(
-                    "The temporary file with the rows of " + topic + " is damaged; check the disk", e);
+            throw damaged(e);
         }
         return rows;
+    }
+
+    private ConnectException damaged(@Nullable Exception cause) {
+        return new ConnectException(
+                "The temporary file with the rows of " + topic + " is damaged; check the disk", cause);
     }
 
     private static byte @Nullable [] readBytes(BinaryInput input) throws ValueException {

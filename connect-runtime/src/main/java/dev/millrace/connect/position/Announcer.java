@@ -117,7 +117,7 @@ public final class Announcer {
                 || unreadBase != null
                 || (long) changed.size() * changed.size() > ends.size();
         var made = new Announcement(
-                stored.generation, listsAll ? null : stored.base, listsAll ? listed : changed, isLoading, input);
+                stored.generation, listsAll ? null : stored.base, listsAll ? listed : changed, isLoading, input, null);
         boolean isStored = isLoading == stored.states.isEmpty()
                 && Objects.equals(input, stored.lastInput())
                 && stored.announced.differing(listed).isEmpty();

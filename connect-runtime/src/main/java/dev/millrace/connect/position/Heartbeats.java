@@ -34,8 +34,14 @@ public final class Heartbeats {
         return text.toString();
     }
 
-    public static boolean isHeartbeat(@Nullable PositionRecord record) {
-        return record instanceof Posting posting && posting.name().equals(NAME);
+    /** Returns whether a record is a heartbeat, or the position of the log that comes with one. Neither brings records to read. */
+    public static boolean isPeriodic(@Nullable PositionRecord record) {
+        return record instanceof Posting note
+                && (isHeartbeat(note) || note.name().equals(LogPositions.MOVED));
+    }
+
+    static boolean isHeartbeat(Posting note) {
+        return note.name().equals(NAME);
     }
 
     static boolean isAnswer(Posting note) {

@@ -1,6 +1,7 @@
 package dev.millrace.connect.position;
 
 import dev.millrace.rows.contract.SourceEvent.Heartbeat;
+import dev.millrace.rows.contract.SourceEvent.Reached;
 import dev.millrace.rows.contract.SourceTime;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ public final class MirrorPositions {
 
     private static final long LOOKUP_MS_PER_TOPIC = 15;
 
-    /** The mirror's side of the topic of positions. Only announcements, heartbeats and answers don't wait for the brokers. */
+    /** The mirror's side of the topic of positions. Only announcements and the sent notes don't wait for the brokers. */
     public interface Port {
         /** Claims further topics, and looks up their ends. */
         void claimAlso(Set<String> topics);
@@ -33,8 +34,15 @@ public final class MirrorPositions {
 
         void setUnfinished(boolean isUnfinished);
 
-        /** See {@link Announcer#announce}. */
-        void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled);
+        /** See {@link Announcer#announce}. The log's position is null if the mirror has none. */
+        void announce(
+                Map<TopicPartition, Long> written,
+                boolean isLoading,
+                Predicate<String> isFilled,
+                @Nullable String logPosition);
+
+        /** Sends a note of {@link LogPositions}. */
+        void sendLogPosition(PositionRecord.Posting note);
 
         /** Tells that the last announcement has all changes up to a time. */
         void sendHeartbeat(SourceTime time);
@@ -67,6 +75,12 @@ public final class MirrorPositions {
     private boolean needsConfirmation;
     private long lookupAtMs;
     private @Nullable Heartbeat unannouncedHeartbeat;
+    private @Nullable Reached reached;
+
+    /** The contents of this task's last notes about its log's position. */
+    private @Nullable String notedPosition;
+
+    private @Nullable Set<String> notedExceptions;
     private SourceTime answered = new SourceTime(Waits.NONE);
 
     /**
@@ -84,6 +98,7 @@ public final class MirrorPositions {
     /** A source that starts again repeats an unfinished transaction, and the commits before the end of that are no positions. */
     public void onRestart() {
         needsConfirmation = isUnfinished || !hasPosition;
+        reached = null;
     }
 
     public void beforeRecord(String topic) {
@@ -105,7 +120,7 @@ public final class MirrorPositions {
             hasStarted = true;
             hasPosition = port.hasPosition();
             isUnfinished = port.isUnfinished();
-            onRestart();
+            needsConfirmation = isUnfinished || !hasPosition;
         }
     }
 
@@ -129,6 +144,11 @@ public final class MirrorPositions {
         unannouncedHeartbeat = heartbeat;
     }
 
+    /** Notes that the committed records make up the state at a position of the source's log. */
+    public void onCommittedAt(Reached position) {
+        reached = position;
+    }
+
     /** Call it whenever all records are committed, also without new ones. */
     public void afterCommit(Completeness completeness, Map<TopicPartition, Long> written, long nowMs) {
         unannounced.putAll(written);
@@ -141,7 +161,7 @@ public final class MirrorPositions {
         if ((completeness.isWhole() || (hasPosition && !isUnfinished)) && !needsConfirmation) {
             announce(completeness.unfinishedTopics(), nowMs);
         } else if (!hasPosition && !unannounced.isEmpty()) {
-            port.announce(take(Set.of()), true, topic -> true);
+            port.announce(take(Set.of()), true, topic -> true, null);
         }
     }
 
@@ -159,15 +179,21 @@ public final class MirrorPositions {
         if (!hasPosition && !unfinishedTopics.isEmpty()) {
             noteUnfinished(); // beforeCommit() stores no note until there is a position.
         }
+        String logPosition = logPositionWithout(unfinishedTopics);
         if (looksUp || !hasPosition || !unannounced.isEmpty()) {
             port.announce(
                     take(unfinishedTopics),
                     false,
                     topic -> !unfinishedTopics.contains(topic)
-                            && writtenTopics.get().contains(topic));
+                            && writtenTopics.get().contains(topic),
+                    logPosition);
             hasPosition = true;
         }
         if (unannouncedHeartbeat != null) {
+            if (logPosition != null && !logPosition.equals(notedPosition)) {
+                port.sendLogPosition(LogPositions.moved(logPosition));
+                notedPosition = logPosition;
+            }
             send(unannouncedHeartbeat, unfinishedTopics);
             unannouncedHeartbeat = null;
         }
@@ -175,6 +201,21 @@ public final class MirrorPositions {
             port.setUnfinished(false);
             isUnfinished = false;
         }
+    }
+
+    /** Returns the log's position, after it has told the readers for which topics that does not hold. */
+    private @Nullable String logPositionWithout(Set<String> unfinishedTopics) {
+        if (reached == null) {
+            return null;
+        }
+        Set<String> except = new HashSet<>(reached.except());
+        except.addAll(unfinishedTopics);
+        if (!except.equals(notedExceptions)) {
+            port.sendLogPosition(LogPositions.except(except));
+            notedExceptions = except;
+            notedPosition = null;
+        }
+        return reached.position();
     }
 
     private void send(Heartbeat heartbeat, Set<String> unfinishedTopics) {

@@ -66,6 +66,10 @@ public final class PositionImage {
                 writer.onAnswer(Heartbeats.timeOf(posting));
             } else if (connector.equals(WORKERS)) {
                 waits.apply(posting, offset);
+            } else if (posting.name().equals(LogPositions.MOVED)) {
+                writer.onLogMoved(posting.text());
+            } else if (posting.name().equals(LogPositions.EXCEPT)) {
+                writer.onLogExceptions(posting.text().lines().collect(Collectors.toSet()));
             }
         } else if (record instanceof Claim claim) {
             release(writer);
@@ -175,6 +179,18 @@ public final class PositionImage {
             }
         }
         return only;
+    }
+
+    /** Groups topics by their {@linkplain #writerOf writers}, and leaves out those without one. */
+    Map<WriterHistory, Set<String>> byWriter(Set<String> topics) {
+        Map<WriterHistory, Set<String>> found = new HashMap<>();
+        for (String topic : topics) {
+            WriterHistory writer = writerOf(topic);
+            if (writer != null) {
+                found.computeIfAbsent(writer, _ -> new HashSet<>()).add(topic);
+            }
+        }
+        return found;
     }
 
     /** Returns a writer with all mirrors and jobs that it depends on. */

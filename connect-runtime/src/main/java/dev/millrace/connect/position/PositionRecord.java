@@ -20,14 +20,21 @@ public sealed interface PositionRecord {
      * @param base the offset of the announcement that has all other ends; null if this one has them all
      * @param loading whether these are the ends of a mirror's first load so far, which are no position
      * @param input null for a mirror
+     * @param logPosition that of a mirror's source; null without one
      */
     record Announcement(
             long generation,
             @Nullable Long base,
             Map<String, List<Long>> ends,
             boolean loading,
-            @Nullable Lineage input)
-            implements PositionRecord {}
+            @Nullable Lineage input,
+            @Nullable String logPosition)
+            implements PositionRecord {
+
+        public Announcement at(@Nullable String position) {
+            return new Announcement(generation, base, ends, loading, input, position);
+        }
+    }
 
     /** See {@link dev.millrace.rows.position.Positions#post}. */
     record Posting(String name, String text) implements PositionRecord {}

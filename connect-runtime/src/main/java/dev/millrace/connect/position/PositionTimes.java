@@ -1,7 +1,5 @@
 package dev.millrace.connect.position;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.millrace.connect.position.PositionRecord.Claim;
 import dev.millrace.connect.position.PositionRecord.Lineage;
 import dev.millrace.connect.position.WriterHistory.State;
@@ -12,12 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,16 +41,11 @@ public final class PositionTimes {
 
     /**
      * Returns those of a sink's topics whose target may lack changes from before a {@linkplain Waits request}. The numbers of requests serve
-     * as times here. A receipt from before its writer's first position may be for topics that have since been created again.
+     * as times here.
      */
     public static Set<String> behindRequest(PositionImage image, String sink, Set<String> topics, long request) {
         var times = new PositionTimes(image, State::answered, _ -> true);
-        Map<String, SourceTime> answers = times.ofReader(topics, (topic, ends) -> {
-            long after = Math.max(request, requireNonNull(image.writerOf(topic)).joinedAt);
-            return IntStream.range(0, ends.of(topic).size())
-                    .mapToObj(partition -> new TopicPartition(topic, partition))
-                    .allMatch(partition -> ends.of(partition) <= image.waits.writtenUntil(sink, partition, after));
-        });
+        Map<String, SourceTime> answers = times.ofReader(ReadEnds.ofReceipts(image, sink, topics, request));
         Set<String> behind = new HashSet<>(topics);
         behind.removeIf(topic -> {
             WriterHistory writer = image.writerOf(topic);
@@ -73,29 +63,15 @@ public final class PositionTimes {
         return last == null || claim == null || !image.isDeployed(writer) ? null : timeOf(last, claim.topics());
     }
 
-    /** See {@link dev.millrace.rows.position.Positions#timesAt}. Other tasks of the sink may have other partitions of the same topics. */
-    public Map<String, SourceTime> ofReader(Map<TopicPartition, Long> offsets) {
-        Map<String, List<TopicPartition>> partitions =
-                offsets.keySet().stream().collect(Collectors.groupingBy(TopicPartition::topic));
-        return ofReader(
-                partitions.keySet(),
-                (topic, ends) -> requireNonNull(partitions.get(topic)).stream()
-                        .allMatch(partition -> ends.of(partition) <= requireNonNull(offsets.get(partition))));
-    }
-
-    /** Returns the times of a reader that has yet to read anything. They are known only as long as its topics were empty. */
-    public Map<String, SourceTime> ofNewReader(Set<String> topics) {
-        return ofReader(topics, (topic, ends) -> ends.of(topic).isEmpty());
-    }
-
-    private Map<String, SourceTime> ofReader(Set<String> read, BiPredicate<String, TopicEnds> isReached) {
+    /** See {@link dev.millrace.rows.position.Positions#timesAt}. A reader at its start has times only as long as its topics were empty. */
+    public Map<String, SourceTime> ofReader(ReadEnds reader) {
         Map<String, SourceTime> times = new HashMap<>();
-        byWriter(read).forEach((writer, topics) -> {
+        image.byWriter(reader.topics()).forEach((writer, topics) -> {
             State last = writer.at(Long.MAX_VALUE);
             if (last == null) {
                 times.put(writer.name, SourceTime.UNKNOWN);
             } else if (timeOf(last, Set.of()) != null) {
-                State shown = writer.lastWithin(ends -> topics.stream().allMatch(topic -> isReached.test(topic, ends)));
+                State shown = reader.lastStateOf(writer, topics);
                 // Only listed topics must be in the shown state. One whose rows are all filtered out is never listed.
                 List<String> filled = topics.stream().filter(last.ends()::has).toList();
                 SourceTime time = shown == null ? null : timeOf(shown, filled);
@@ -103,17 +79,6 @@ public final class PositionTimes {
             }
         });
         return times;
-    }
-
-    private Map<WriterHistory, Set<String>> byWriter(Set<String> topics) {
-        Map<WriterHistory, Set<String>> found = new HashMap<>();
-        for (String topic : topics) {
-            WriterHistory writer = image.writerOf(topic);
-            if (writer != null) {
-                found.computeIfAbsent(writer, absent -> new HashSet<>()).add(topic);
-            }
-        }
-        return found;
     }
 
     /** Returns a state's time for some of its writer's topics. Those that the state does not list yet have none. */
@@ -127,17 +92,16 @@ public final class PositionTimes {
 
     /** Each result of a job is as old as the oldest topic that the job reads. */
     private @Nullable SourceTime timeOfResult(Lineage input, Collection<String> results) {
-        var read = new TopicEnds(input.sources(), Map.of());
-        return byWriter(input.sources().keySet()).entrySet().stream()
+        return image.byWriter(input.sources().keySet()).entrySet().stream()
                 .filter(mirror -> hasTimes.test(mirror.getKey()))
-                .map(mirror -> timeOfInput(mirror.getKey(), mirror.getValue(), read, results))
+                .map(mirror -> timeOfInput(mirror.getKey(), mirror.getValue(), input, results))
                 .reduce(SourceTime::min)
                 .orElse(null);
     }
 
     private SourceTime timeOfInput(
-            WriterHistory mirror, Set<String> topics, TopicEnds read, Collection<String> results) {
-        State state = mirror.lastWithin(ends -> !read.isBehind(ends, topics));
+            WriterHistory mirror, Set<String> topics, Lineage input, Collection<String> results) {
+        State state = mirror.readBy(input, topics);
         SourceTime time = state == null ? null : timeOfMirror.apply(state);
         if (time == null) {
             return SourceTime.UNKNOWN;

@@ -32,13 +32,15 @@ final class WriterHistory {
      * @param timeMs the time of its announcement
      * @param sourceTime the mirror's last heartbeat before the next state; null without one
      * @param answered the mirror's last {@linkplain Heartbeats#answer answer} before the next state
+     * @param inLog the last position of the mirror's log with this state; null if none is known
      */
     record State(
             TopicEnds ends,
             @Nullable Lineage input,
             long timeMs,
             @Nullable SourceTime sourceTime,
-            SourceTime answered) {}
+            SourceTime answered,
+            LogPositions.@Nullable OfState inLog) {}
 
     final String name;
     final NavigableMap<Long, State> states = new TreeMap<>();
@@ -72,6 +74,10 @@ final class WriterHistory {
     private @Nullable Lineage lastInput;
 
     private SourceTime answered = new SourceTime(Waits.NONE);
+
+    /** The topics for which the positions of a mirror's log don't hold; null until it has told them. */
+    private @Nullable Set<String> notAtLogPosition;
+
     private long lastOffset;
     private int thinnedSize;
 
@@ -111,6 +117,13 @@ final class WriterHistory {
         return found;
     }
 
+    /** Returns the last state of this mirror that has no more in these topics than a job has read. */
+    @Nullable
+    State readBy(Lineage input, Set<String> topics) {
+        var read = new TopicEnds(input.sources(), Map.of());
+        return lastWithin(ends -> !read.isBehind(ends, topics));
+    }
+
     /** Dates the last state. The later time counts, since the heartbeat of a replaced task may arrive after one of its successor. */
     void onHeartbeat(SourceTime time) {
         sourceTime = sourceTime == null ? time : time.max(sourceTime);
@@ -124,9 +137,29 @@ final class WriterHistory {
 
     private void dateLastState() {
         if (!states.isEmpty()) {
-            State last = states.lastEntry().getValue();
-            states.put(states.lastKey(), new State(last.ends(), last.input(), last.timeMs(), sourceTime, answered));
+            updateLastState(states.lastEntry().getValue().inLog());
         }
+    }
+
+    private void updateLastState(LogPositions.@Nullable OfState inLog) {
+        State last = states.lastEntry().getValue();
+        states.put(states.lastKey(), new State(last.ends(), last.input(), last.timeMs(), sourceTime, answered, inLog));
+    }
+
+    void onLogExceptions(Set<String> topics) {
+        notAtLogPosition = topics;
+    }
+
+    void onLogMoved(String position) {
+        if (!states.isEmpty()) {
+            updateLastState(inLog(position));
+        }
+    }
+
+    private LogPositions.@Nullable OfState inLog(@Nullable String position) {
+        return position == null || notAtLogPosition == null
+                ? null
+                : new LogPositions.OfState(position, notAtLogPosition);
     }
 
     @Nullable
@@ -185,7 +218,7 @@ final class WriterHistory {
         }
         lastInput = record.input();
         states.tailMap(number).clear();
-        states.put(number, new State(ends, record.input(), timeMs, sourceTime, answered));
+        states.put(number, new State(ends, record.input(), timeMs, sourceTime, answered, inLog(record.logPosition())));
         forgetBefore(timeMs - AGE_MS_MAX);
         if (states.size() > thinnedSize + AGE_PER_ROUNDNESS) {
             thin();

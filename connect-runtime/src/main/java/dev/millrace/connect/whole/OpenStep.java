@@ -7,6 +7,8 @@ import dev.millrace.rows.contract.SinkStep;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenStep implements SinkStep {
     private final int restarts;
     private final boolean hasPlainInput;
+    private final Set<TopicPartition> partitions;
     private final @Nullable SupersededRecords keys;
     private @Nullable OffsetSet superseded;
 
@@ -34,7 +37,9 @@ public final class OpenStep implements SinkStep {
     @Nullable
     String splitReason;
 
-    OpenStep(int restarts, boolean hasPlainInput, Scratch scratch) {
+    /** @param partitions a live view of those that the step has records of */
+    OpenStep(int restarts, boolean hasPlainInput, Scratch scratch, Set<TopicPartition> partitions) {
+        this.partitions = partitions;
         this.restarts = restarts;
         this.hasPlainInput = hasPlainInput;
         this.keys = restarts == 0 ? null : new SupersededRecords(scratch);
@@ -79,6 +84,11 @@ public final class OpenStep implements SinkStep {
     @Override
     public boolean isLastBatch() {
         return isLastBatch;
+    }
+
+    @Override
+    public Set<String> topics() {
+        return partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     @Override

@@ -167,6 +167,11 @@ public final class SinkSteps {
         return starts;
     }
 
+    /** Returns the offsets at which the open step ends, during its last batch; none at other times. */
+    public Map<TopicPartition, Long> endsOfLastBatch() {
+        return step != null && step.isLastBatch() ? ends : Map.of();
+    }
+
     /** Returns whether {@link #next} must be called without a poll. */
     public boolean hasMore() {
         return hasMore || (step == null && whole.hasMore());
@@ -360,7 +365,7 @@ public final class SinkSteps {
 
     private OpenStep open(int restarts) {
         scratch.close();
-        step = new OpenStep(restarts, !buffers.plainPartitions().isEmpty(), scratch);
+        step = new OpenStep(restarts, !buffers.plainPartitions().isEmpty(), scratch, starts.keySet());
         return step;
     }
 

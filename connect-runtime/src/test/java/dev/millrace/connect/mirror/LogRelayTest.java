@@ -30,10 +30,12 @@ class LogRelayTest {
     private static final SourceEvent COMPARE = new SourceEvent.Compare(TOPICS);
     private static final SourceEvent COMMIT = new SourceEvent.Commit();
     private static final SourceEvent CANCEL = new SourceEvent.Cancel();
+    private static final SourceEvent CHECKPOINT = new SourceEvent.Checkpoint("t", Map.of("id", 3));
 
     private final Topic topic = new Topic();
     private final MirrorOffsets offsets = new MirrorOffsets(Map.of());
     private final TopicOutput out = new TopicOutput(topic, offsets);
+    private final Blocks file = new Blocks();
     private LogRelay relay = newRelay(true);
 
     /** The filter takes out the rows that end in 0. */
@@ -66,7 +68,8 @@ class LogRelayTest {
                 new LogRelay.Ports(
                         new Round.Workspace(topic, new Blocks()),
                         new Round.Workspace(topic, new Blocks()),
-                        new Blocks()),
+                        new Blocks(),
+                        file),
                 conversion,
                 offsets,
                 new MirrorRecords("mirror", false, null),
@@ -173,6 +176,58 @@ class LogRelayTest {
         assertThat(offsets.offset(DONE)).containsEntry("id", 1);
         assertThat(take(new Read(TOPICS, Read.Kind.RESUMED), row(2, "b"), COMPARE))
                 .isEqualTo("2=b");
+    }
+
+    /** Leaves a reading that has found the rows 1 to 3, while the topic has other rows. */
+    private void interruptReading() {
+        take(READ, row(1, "old"), row(2, "old"), row(4, "old"), row(5, "same"), COMPARE, COMMIT);
+        take(new Read(TOPICS, Read.Kind.AMID_CHANGES), row(1, "a"), row(2, "b"), row(3, "c"), CHECKPOINT);
+        take(row(4, "after the checkpoint"));
+    }
+
+    private String continueReading() {
+        relay = newRelay(false);
+        new Checkpoints(file, offsets, out).verify();
+        take(new Read(TOPICS, Read.Kind.CONTINUED), row(5, "same"));
+        return take(COMPARE, COMMIT);
+    }
+
+    @Test
+    void a_reading_goes_on_at_its_checkpoint_and_earlier_changes_still_win() {
+        relay = newRelay(false);
+        interruptReading();
+        take(change(2, "newer"), change(3, null), COMMIT);
+
+        assertThat(offsets.offset(Mirror.CHECKPOINT)).containsEntry("id", 3);
+        assertThat(continueReading()).isEqualTo("[ -4 1=a ]");
+        assertThat(offsets.offset(Mirror.CHECKPOINT)).isEmpty();
+    }
+
+    @Test
+    void a_continued_reading_is_compared_although_its_rest_equals_the_topic() {
+        relay = newRelay(false);
+        take(READ, row(5, "same"), COMPARE, COMMIT);
+        take(READ, row(1, "a"), CHECKPOINT);
+
+        assertThat(continueReading()).isEqualTo("[ 1=a ]");
+    }
+
+    @Test
+    void a_task_sees_no_checkpoint_whose_rows_are_damaged() {
+        relay = newRelay(false);
+        interruptReading();
+        file.read(0)[3] ^= 1;
+
+        new Checkpoints(file, offsets, out).verify();
+
+        assertThat(offsets.offset(Mirror.CHECKPOINT)).isNull();
+    }
+
+    @Test
+    void a_topic_that_hides_tombstones_gets_no_checkpoint() {
+        interruptReading();
+
+        assertThat(offsets.offset(Mirror.CHECKPOINT)).isEmpty();
     }
 
     @ParameterizedTest

@@ -68,6 +68,11 @@ final class TopicOutput implements MirrorOutput {
     }
 
     @Override
+    public void onReached(SourceEvent.Reached reached) {
+        sent.add("at " + reached.position());
+    }
+
+    @Override
     public void setTime(long epochMicros) {
         sent.add("@" + epochMicros);
     }

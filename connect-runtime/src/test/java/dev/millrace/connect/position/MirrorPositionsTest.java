@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.position.MirrorPositions.Completeness;
 import dev.millrace.rows.contract.SourceEvent.Heartbeat;
+import dev.millrace.rows.contract.SourceEvent.Reached;
 import dev.millrace.rows.contract.SourceTime;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -56,6 +57,21 @@ class MirrorPositionsTest implements MirrorPositions.Port {
         commit("orders", Completeness.EQUAL);
 
         assertThat(announced).containsExactly("loading {orders-0=1}", "{orders-0=2}");
+    }
+
+    @Test
+    void the_exceptions_precede_a_logs_position_and_an_idle_log_moves_with_heartbeats() {
+        mirror.onCommittedAt(new Reached("0/1", Set.of("rates")));
+        commit("orders", Completeness.EQUAL);
+        mirror.onCommittedAt(new Reached("0/2", Set.of("rates")));
+        mirror.afterCommit(Completeness.EQUAL, Map.of(), 0);
+        mirror.onCommittedAt(new Reached("0/3", Set.of("rates")));
+        mirror.onCommittedUntil(new Heartbeat(new SourceTime(1)));
+        mirror.afterCommit(Completeness.EQUAL, Map.of(), 0);
+
+        assertThat(announced)
+                .containsSubsequence("log-position-except rates", "{orders-0=1} at 0/1", "log-position 0/3")
+                .doesNotContain("log-position 0/2");
     }
 
     @Test
@@ -220,8 +236,14 @@ class MirrorPositionsTest implements MirrorPositions.Port {
     }
 
     @Override
-    public void announce(Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> filled) {
+    public void announce(
+            Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> filled, String logPosition) {
         isFilled = filled;
-        announced.add((isLoading ? "loading " : "") + written);
+        announced.add((isLoading ? "loading " : "") + written + (logPosition == null ? "" : " at " + logPosition));
+    }
+
+    @Override
+    public void sendLogPosition(PositionRecord.Posting note) {
+        announced.add(note.name() + " " + note.text());
     }
 }

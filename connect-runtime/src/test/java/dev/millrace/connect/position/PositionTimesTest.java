@@ -21,7 +21,7 @@ class PositionTimesTest {
     }
 
     private long timeAt(String topic, long offset) {
-        return times.ofReader(Map.of(first(topic), offset))
+        return times.ofReader(ReadEnds.at(Map.of(first(topic), offset)))
                 .get(topic.equals("totals") ? topic : "shop")
                 .of(topic);
     }
@@ -100,8 +100,9 @@ class PositionTimesTest {
         shop.commit("orders");
         beat(10);
 
-        assertThat(times.ofNewReader(Set.of("rates"))).containsEntry("shop", new SourceTime(10));
-        assertThat(times.ofNewReader(Set.of("orders", "rates"))).containsEntry("shop", SourceTime.UNKNOWN);
+        assertThat(times.ofReader(ReadEnds.atStart(Set.of("rates")))).containsEntry("shop", new SourceTime(10));
+        assertThat(times.ofReader(ReadEnds.atStart(Set.of("orders", "rates"))))
+                .containsEntry("shop", SourceTime.UNKNOWN);
     }
 
     @Test
@@ -135,7 +136,7 @@ class PositionTimesTest {
         shop.commit("orders");
         totals.step("orders");
 
-        assertThat(times.ofReader(Map.of(first("orders"), 1L, first("totals"), 1L)))
+        assertThat(times.ofReader(ReadEnds.at(Map.of(first("orders"), 1L, first("totals"), 1L))))
                 .isEmpty();
         assertThat(times.ofWriter("shop")).isNull();
     }

@@ -51,10 +51,14 @@ final class TestPositions implements PositionImage.Deployed {
 
         /** Adds a record to each of the topics. */
         void commit(String... topics) {
+            commitAt(null, topics);
+        }
+
+        void commitAt(String logPosition, String... topics) {
             Stream.of(topics).forEach(topic -> ends.merge(first(topic), 1L, Long::sum));
             announcer
                     .announce(ends, false, null, topic -> !loading.contains(topic))
-                    .ifPresent(this::write);
+                    .ifPresent(record -> write(record.at(logPosition)));
         }
 
         /** Ends a step, after which the job's topic has as many records as its inputs together. */

@@ -46,6 +46,17 @@ class WaitIT {
             millrace.run("wait shop --table total");
             assertThat(millrace.run(1, "wait shop --table totl")).contains("did you mean 'total'?");
 
+            Sql.execute(source, "INSERT INTO orders VALUES (-1, 1)");
+            Object lsn = Sql.rows(source, "SELECT pg_current_wal_insert_lsn()::text AS lsn")
+                    .getFirst()
+                    .get("lsn");
+            millrace.run("wait shop --position " + lsn);
+            assertThat(Sql.rows(target, "SELECT s::int FROM total"))
+                    .flatMap(Map::values)
+                    .containsExactly(ROUNDS + 1);
+            assertThat(millrace.run(1, "wait shop --timeout 1 --position FF/0"))
+                    .contains("shop-shop has read its log up to ");
+            assertThat(millrace.run(1, "wait shop --position 0-1-5")).contains("of another kind of log");
             millrace.run("pause shop-views");
             assertThat(millrace.run(1, "wait shop")).contains("total is stopped: shop-views is paused");
             assertThat(millrace.run("wait shop --table orders")).contains("1 table has all changes.");

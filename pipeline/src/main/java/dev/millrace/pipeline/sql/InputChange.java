@@ -100,7 +100,9 @@ public record InputChange(List<String> columns, boolean widens) {
     }
 
     private static boolean differs(Column was, Column is) {
-        return was.mark() != is.mark() || !was.type().withLength(0).equals(is.type().withLength(0)) || was.type().differsInLength(is.type());
+        return was.mark() != is.mark()
+                || !was.type().withLength(0).equals(is.type().withLength(0))
+                || was.type().differsInLength(is.type());
     }
 
     /** One mistyped number makes a column text, which sorts in another way, and would stay. MySQL's booleans become smallints. */

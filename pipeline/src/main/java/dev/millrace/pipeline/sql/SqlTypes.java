@@ -155,8 +155,12 @@ public final class SqlTypes {
         return switch (kind) {
             case ARRAY, MAP, STRUCT -> new SqlType(kind, 0, 0, wider(first.members(), second.members()));
             case STRING, JSON, FLOAT64 ->
-                SqlType.of(kind).collated(first.collation() == null ? second.collation() : first.collation())
- .withLength(first.length() == 0 || second.length() == 0 ? 0 : Math.max(first.length(), second.length()));
+                SqlType.of(kind)
+                        .collated(first.collation() == null ? second.collation() : first.collation())
+                        .withLength(
+                                first.length() == 0 || second.length() == 0
+                                        ? 0
+                                        : Math.max(first.length(), second.length()));
             default -> Functions.commonType(List.of(new Reference(0, first), new Reference(1, second)));
         };
     }

@@ -124,7 +124,7 @@ enum BrokenRule {
     HIDES_BACKLOG_OF_MIRROR(
             TRUE_VERDICTS,
             "connector.jdbc.source.mirror.LogFollower",
-            "sendHeartbeat(Math.min(lastCommitMs, markMs), true);",
+            "sendHeartbeat(Math.min(lastCommitMs, marks.timeMs()), true);",
             "sendHeartbeat(clock.millis(), true);"),
     JUDGES_BY_BACKLOGS_ALONE(
             TRUE_VERDICTS, "pipeline.verdict.Upstream", "stage.times().get(writer.name())", "(SourceTime) null"),
@@ -135,7 +135,11 @@ enum BrokenRule {
             "(isLoaded || isStopped)",
             "!isLoading && !isStopped"),
     DATES_VIEW_BY_NEWEST_POSITION(
-            TRUE_VERDICTS, "connect.position.PositionTimes", "!read.isBehind(ends, topics)", "true"),
+            TRUE_VERDICTS, "connect.position.WriterHistory", "!read.isBehind(ends, topics)", "true"),
+    NAMES_POSITION_OF_COMPARED_TABLE(
+            FRESH_READS, "connect.position.LogPositions", "Collections.disjoint(position.except, topics)", "true"),
+    FORGETS_CHANGES_BEFORE_CHECKPOINT(
+            WHOLE_STATES, "connect.mirror.Round", "table.comparison.keepChangesFrom(kept.startEnds());", ""),
     LISTS_UNFILLED_TABLE(
             Scenario.CHANGED_FIRST_LOAD,
             WHOLE_STATES,

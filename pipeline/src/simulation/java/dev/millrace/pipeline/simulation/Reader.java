@@ -21,11 +21,12 @@ record Reader(World world, StateCheck states) {
     /** Returns whether the wait has succeeded. */
     boolean read() throws InterruptedException {
         int committed = states.lastOfSource();
+        String position = world.time().oneIn(3) ? states.positionOfSource() : null;
         try {
             return world.time()
                     .anyOf(world.machines())
                     .call(services -> {
-                        states.requireAtLeast(committed, await(services));
+                        states.requireAtLeast(committed, await(services, position));
                         world.events().count("wait: succeeds");
                         return true;
                     })
@@ -37,9 +38,9 @@ record Reader(World world, StateCheck states) {
         }
     }
 
-    private static List<String> await(Machine.Services services) {
+    private static List<String> await(Machine.Services services, String position) {
         try {
-            return new TargetWait(services.worker(), Layout.PIPELINE, List.of()).await(TIMEOUT_MS);
+            return new TargetWait(services.worker(), Layout.PIPELINE, List.of(), position).await(TIMEOUT_MS);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

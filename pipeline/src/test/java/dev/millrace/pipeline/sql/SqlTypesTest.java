@@ -2,12 +2,12 @@ package dev.millrace.pipeline.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.TableDefinition;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Column;
@@ -40,8 +40,10 @@ class SqlTypesTest {
     void a_result_tells_sinks_the_length_of_a_char_but_not_in_its_key() {
         var result = new Table("v", "v", List.of(column("postgresql", "character(4)", null)), List.of("c"), true);
 
-        assertThat(SqlTypes.rows(result).fields().getFirst().schema().parameters()).containsEntry(LogicalType.CHAR_LENGTH, "4");
-        assertThat(SqlTypes.keys(result).fields().getFirst().schema().parameters()).isNull();
+        assertThat(SqlTypes.rows(result).fields().getFirst().schema().parameters())
+                .containsEntry(LogicalType.CHAR_LENGTH, "4");
+        assertThat(SqlTypes.keys(result).fields().getFirst().schema().parameters())
+                .isNull();
     }
 
     @ParameterizedTest

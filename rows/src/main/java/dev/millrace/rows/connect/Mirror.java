@@ -32,6 +32,9 @@ public final class Mirror {
     /** The source partition of the changes from a log. */
     public static final Map<String, String> LOG = Map.of(PARTITION, "#log");
 
+    /** The source partition of the last {@link dev.millrace.rows.contract.SourceEvent.Checkpoint}. */
+    public static final Map<String, String> CHECKPOINT = Map.of(PARTITION, "#checkpoint");
+
     /** With a topic, names the source partition without whose offset a task that follows a log reads that table again. */
     public static final String TABLE_PREFIX = "#table:";
 

@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract;
 
+import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -14,6 +15,11 @@ public interface SinkStep {
     /** Returns whether a mirror or job is still writing the step, which may take any time. After a restart, the step waits for its end. */
     default boolean isOpenEnded() {
         return false;
+    }
+
+    /** Returns the topics of which the step has delivered records so far. */
+    default Set<String> topics() {
+        return Set.of();
     }
 
     /** Has a record delivered again in a further pass. */

@@ -54,12 +54,20 @@ public sealed interface SourceEvent {
             /** The changes of the one table go on. A key's change wins over its read row. */
             AMID_CHANGES,
             /** The rows follow those of the last stored {@link Progress}. */
-            RESUMED
+            RESUMED,
+            /** The rows of the one table follow those of the stored {@link Checkpoint}. Its changes may have gone on, and still do. */
+            CONTINUED
         }
     }
 
     /** Stores the position of a first load. It is ignored if the topic had rows before, since the read rows then wait for a comparison. */
     record Progress(String topic, Offset offset) implements SourceEvent {}
+
+    /**
+     * Offers to store the position of any other reading, with the rows so far. If the worker can, the offset of {@code Mirror.CHECKPOINT} has these
+     * fields until the next reading begins or this one ends. The worker adds fields whose names begin with {@code #}.
+     */
+    record Checkpoint(String topic, Map<String, ?> progress) implements SourceEvent {}
 
     /** Ends the reading. Later events wait for its comparison with the topics, whose differences belong to the next {@link Commit}. */
     record Compare(List<String> topics) implements SourceEvent {}
@@ -96,6 +104,14 @@ public sealed interface SourceEvent {
             this(time, false);
         }
     }
+
+    /**
+     * Tells the position in the source's log whose state the events before it make up. It comes between transactions.
+     *
+     * @param position as the database's users write it, such as an LSN or a list of GTIDs
+     * @param except the topics that may lack changes from before it, such as those of tables that are compared
+     */
+    record Reached(String position, Set<String> except) implements SourceEvent {}
 
     /** Tells that the first load is complete, and that the log has been read to its end. */
     record CaughtUp() implements SourceEvent {}

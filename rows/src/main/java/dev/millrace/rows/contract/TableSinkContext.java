@@ -60,6 +60,14 @@ public interface TableSinkContext {
     }
 
     /**
+     * Returns the positions in the sources' logs, such as LSNs, that the target shows once it has the records so far: by topic, and then by the
+     * mirror's name. Call it outside a step, or in a step's last batch.
+     */
+    default Map<String, Map<String, String>> logPositions() {
+        return Map.of();
+    }
+
+    /**
      * Names all topics whose old rows the writer is replacing, in place of those of its last call. One task then gets all partitions of such a
      * topic, and a sink with steps gets its first records in one step. Call it outside a step.
      *

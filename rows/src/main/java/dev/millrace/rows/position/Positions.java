@@ -91,6 +91,11 @@ public interface Positions {
      */
     Map<String, SourceTime> timesAt(Map<TopicPartition, Long> offsets);
 
+    /** Returns the positions in the sources' logs at which topics have the records before these offsets: by topic, and then by mirror. */
+    default Map<String, Map<String, String>> logPositionsAt(Map<TopicPartition, Long> offsets) {
+        return Map.of();
+    }
+
     /**
      * Declares all topics for which this task's connector announces positions; none if it has no positions. Call it after earlier producers
      * are fenced, and before the first record. Waits for the brokers, and {@linkplain #lookUpEnds looks up the ends}.

@@ -66,6 +66,7 @@ public final class MirrorOutbox implements MirrorOutput {
     private @Nullable Long timeMicros;
 
     private SourceEvent.@Nullable Heartbeat uncommittedHeartbeat;
+    private SourceEvent.@Nullable Reached uncommittedPosition;
     private long lastGroup;
     private long transactionStartMs;
     private boolean mustCommit;
@@ -128,6 +129,11 @@ public final class MirrorOutbox implements MirrorOutput {
     @Override
     public void onReadUntil(SourceEvent.Heartbeat heartbeat) {
         uncommittedHeartbeat = heartbeat;
+    }
+
+    @Override
+    public void onReached(SourceEvent.Reached reached) {
+        uncommittedPosition = reached;
     }
 
     private Header timeOf(String topic) {
@@ -197,6 +203,7 @@ public final class MirrorOutbox implements MirrorOutput {
             group = null;
             lastOffset = null;
             uncommittedHeartbeat = null;
+            uncommittedPosition = null;
             delivery.rollBack();
             offsets.onAbort();
         }
@@ -261,6 +268,10 @@ public final class MirrorOutbox implements MirrorOutput {
             if (uncommittedHeartbeat != null) {
                 positions.onCommittedUntil(uncommittedHeartbeat);
                 uncommittedHeartbeat = null;
+            }
+            if (uncommittedPosition != null) {
+                positions.onCommittedAt(uncommittedPosition);
+                uncommittedPosition = null;
             }
             positions.afterCommit(completeness, delivery.takeEnds(), nowMs);
         }

@@ -1,6 +1,7 @@
 package dev.millrace.connect.task.mirror;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.connect.mirror.Checkpoints;
 import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.mirror.Round;
@@ -186,6 +187,7 @@ public final class WorkerMirrorTask implements WorkerTask {
         startsOver = false;
         completenessAtEnd = Completeness.UNFINISHED;
         ports.outbox().onRestart();
+        new Checkpoints(ports.work().rows(), ports.outbox().offsets(), ports.outbox()).verify();
         if (ports.source().feedsHistory()) {
             ports.outbox().setTime(TimeUnit.MILLISECONDS.toMicros(nowMs));
         }

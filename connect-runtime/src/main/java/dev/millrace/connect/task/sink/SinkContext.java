@@ -51,6 +51,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private boolean prefersBatches;
     private @Nullable SinkStep step;
     private Set<String> completed = Set.of();
+    private Supplier<Map<String, Map<String, String>>> logPositions = Map::of;
 
     SinkContext(
             SinkTaskSettings settings,
@@ -203,6 +204,15 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     @Override
     public @Nullable SinkStep step() {
         return step;
+    }
+
+    @Override
+    public Map<String, Map<String, String>> logPositions() {
+        return logPositions.get();
+    }
+
+    void setLogPositions(Supplier<Map<String, Map<String, String>>> lookup) {
+        logPositions = lookup;
     }
 
     @Override

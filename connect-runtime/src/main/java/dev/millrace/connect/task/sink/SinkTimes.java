@@ -39,10 +39,22 @@ final class SinkTimes {
         if (positions == null || !isAssigned || nowMs < nextMs || input.batch.size() > 0) {
             return;
         }
-        Map<TopicPartition, Long> written = new HashMap<>();
-        input.offsets.partitions().forEach(partition -> written.put(partition, writtenUntil(partition)));
+        Map<TopicPartition, Long> written = written();
         counters.sourceTimes(positions.timesAt(written));
         nextMs = nowMs + Math.max(INTERVAL_MS, written.size() * INTERVAL_MS_PER_PARTITION);
+    }
+
+    /** See {@link dev.millrace.rows.contract.TableSinkContext#logPositions}. */
+    Map<String, Map<String, String>> logPositions() {
+        Map<TopicPartition, Long> written = written();
+        written.putAll(input.steps.endsOfLastBatch());
+        return positions == null ? Map.of() : positions.logPositionsAt(written);
+    }
+
+    private Map<TopicPartition, Long> written() {
+        Map<TopicPartition, Long> written = new HashMap<>();
+        input.offsets.partitions().forEach(partition -> written.put(partition, writtenUntil(partition)));
+        return written;
     }
 
     private long writtenUntil(TopicPartition partition) {

@@ -77,6 +77,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.offsets = input.offsets;
         this.lag = new SinkLag(consumer, settings.counters(), input.buffers);
         this.times = new SinkTimes(input, ports.positions(), settings.counters());
+        input.context.setLogPositions(times::logPositions);
         this.receipts = new SinkReceipts(ports.receipts());
         this.instance = new SinkInstance(settings, input.context);
         this.search = new BadRecordSearch(settings, instance, input.batch, offsets, clock);

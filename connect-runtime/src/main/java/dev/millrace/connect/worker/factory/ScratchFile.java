@@ -15,7 +15,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** A file without a name where the system allows that, so that a kill leaves nothing behind. */
-public final class ScratchFile implements Scratch {
+public sealed class ScratchFile implements Scratch permits KeptScratchFile {
 
     private static final int ZEROS_BYTES_MAX = 64 << 10;
 
@@ -41,15 +41,19 @@ public final class ScratchFile implements Scratch {
         }
     }
 
-    private FileChannel open() throws IOException {
+    FileChannel open() throws IOException {
         if (file == null) {
-            file = FileChannel.open(
-                    Files.createTempFile(Files.createDirectories(folder), ".", ".rows"),
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DELETE_ON_CLOSE);
+            file = create();
         }
         return file;
+    }
+
+    FileChannel create() throws IOException {
+        return FileChannel.open(
+                Files.createTempFile(Files.createDirectories(folder), ".", ".rows"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     /** Writes the zeros, so that a full disk shows here. */
@@ -79,6 +83,9 @@ public final class ScratchFile implements Scratch {
     }
 
     private ByteBuffer read(long position, int length) throws IOException {
+        if (length < 0 || position + length > Objects.requireNonNull(file).size()) {
+            throw new EOFException("the file is incomplete");
+        }
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (Objects.requireNonNull(file).read(bytes, position + bytes.position()) < 0) {
@@ -97,7 +104,7 @@ public final class ScratchFile implements Scratch {
         }
     }
 
-    private ConnectException failure(IOException cause) {
+    ConnectException failure(IOException cause) {
         return new ConnectException(
                 "Rows can't be kept in " + folder + " (" + cause + "); make room there, or change "
                         + JobSettings.STATE_DIR,

@@ -45,6 +45,7 @@ import dev.millrace.connect.worker.config.OwnTopics;
 import dev.millrace.connect.worker.config.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.connect.worker.offset.OffsetCommitter;
 import dev.millrace.connect.worker.offset.SourceOffsets;
 import dev.millrace.connect.worker.offset.ZombieFencing;
@@ -55,6 +56,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -63,6 +65,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -86,7 +89,8 @@ record SourceFactory(
         OffsetCommitter committer,
         Metrics metrics,
         InstantSource clock,
-        TaskServices services) {
+        TaskServices services,
+        JobState state) {
 
     private static final int TRANSACTION_TIMEOUT_MS_MIN = 60_000;
 
@@ -222,7 +226,9 @@ record SourceFactory(
         Supplier<Round.Workspace> workspaces = () -> new Round.Workspace(
                 new MirrorTopics(ofTopics, held(held, new BoundedReader(() -> clients.mirrorConsumer(owner)))),
                 new ScratchFile(folder));
-        return new LogRelay.Ports(workspaces.get(), workspaces.get(), new ScratchFile(folder));
+        String own = "mirror-" + UUID.nameUUIDFromBytes(owner.task().toString().getBytes(StandardCharsets.UTF_8));
+        var rows = new KeptScratchFile(state.directory().resolve(own), () -> held(held, state.use(own, "")));
+        return new LogRelay.Ports(workspaces.get(), workspaces.get(), new ScratchFile(folder), rows);
     }
 
     private int transactionTimeoutMs(Map<String, String> connectorConfig) {

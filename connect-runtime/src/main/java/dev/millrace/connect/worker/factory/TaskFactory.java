@@ -58,7 +58,7 @@ public final class TaskFactory implements TaskThread.Parts {
         this.admin = admin;
         var services = new TaskServices(config, clients, admin, storage, metrics, clock);
         this.sources = new SourceFactory(
-                config, clusterId, plugins, clients, admin, storage, committer, metrics, clock, services);
+                config, clusterId, plugins, clients, admin, storage, committer, metrics, clock, services, jobs.state());
         this.sinks =
                 new SinkFactory(config, plugins, clients, admin, services, jobs.writers(), jobs.order(), jobs.state());
         this.jobs = jobs;

@@ -8,12 +8,14 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.position.Heartbeats;
+import dev.millrace.connect.position.LogPositions;
 import dev.millrace.connect.position.PositionImage;
 import dev.millrace.connect.position.PositionRecord;
 import dev.millrace.connect.position.PositionRecord.Announcement;
 import dev.millrace.connect.position.PositionRecord.Claim;
 import dev.millrace.connect.position.PositionRecord.Posting;
 import dev.millrace.connect.position.PositionTimes;
+import dev.millrace.connect.position.ReadEnds;
 import dev.millrace.connect.position.Waits;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.rows.connect.Mirror;
@@ -199,7 +201,7 @@ public final class PositionStore implements StorageLog.Reader {
     /** A heartbeat brings no position, so it wakes no reader. */
     private void apply(Key key, @Nullable PositionRecord value, long offset, long timeMs) {
         image.apply(key.connector(), value, offset, timeMs);
-        if (!Heartbeats.isHeartbeat(value)) {
+        if (!Heartbeats.isPeriodic(value)) {
             onChange();
         }
     }
@@ -214,9 +216,9 @@ public final class PositionStore implements StorageLog.Reader {
         return image.lacksClaim(writer, Set.of());
     }
 
-    /** See {@link PositionTimes#ofNewReader}. */
+    /** See {@link PositionTimes#ofReader}. */
     public synchronized Map<String, SourceTime> timesOfNewReader(Set<String> topics) {
-        return new PositionTimes(image).ofNewReader(topics);
+        return new PositionTimes(image).ofReader(ReadEnds.atStart(topics));
     }
 
     /** Asks mirrors and sinks for the evidence of a wait, and returns the number of that request. Waits for the brokers. */
@@ -227,6 +229,16 @@ public final class PositionStore implements StorageLog.Reader {
     /** See {@link PositionTimes#behindRequest}. */
     public synchronized Set<String> behindRequest(String sink, Set<String> topics, long request) {
         return PositionTimes.behindRequest(image, sink, topics, request);
+    }
+
+    /** See {@link LogPositions#ofMirror}. */
+    public synchronized @Nullable String logPositionOf(String mirror) {
+        return new LogPositions(image).ofMirror(mirror);
+    }
+
+    /** Returns the {@linkplain LogPositions#of positions of logs} that a sink has confirmed since a request. */
+    public synchronized Map<String, Map<String, String>> logPositionsOf(String sink, Set<String> topics, long request) {
+        return new LogPositions(image).of(ReadEnds.ofReceipts(image, sink, topics, request));
     }
 
     private synchronized void onChange() {

@@ -4,11 +4,13 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.position.Announcer;
 import dev.millrace.connect.position.Heartbeats;
+import dev.millrace.connect.position.LogPositions;
 import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.connect.position.PositionChoice;
 import dev.millrace.connect.position.PositionImage;
 import dev.millrace.connect.position.PositionRecord.Posting;
 import dev.millrace.connect.position.PositionTimes;
+import dev.millrace.connect.position.ReadEnds;
 import dev.millrace.connect.position.SinkReceipts;
 import dev.millrace.connect.position.Waits;
 import dev.millrace.rows.connect.Mirror;
@@ -122,7 +124,12 @@ public final class TaskPositions implements Positions, MirrorPositions.Port, Sin
 
     @Override
     public Map<String, SourceTime> timesAt(Map<TopicPartition, Long> offsets) {
-        return locked(() -> new PositionTimes(store.image).ofReader(offsets));
+        return locked(() -> new PositionTimes(store.image).ofReader(ReadEnds.at(offsets)));
+    }
+
+    @Override
+    public Map<String, Map<String, String>> logPositionsAt(Map<TopicPartition, Long> offsets) {
+        return locked(() -> new LogPositions(store.image).of(ReadEnds.at(offsets)));
     }
 
     @Override
@@ -156,9 +163,17 @@ public final class TaskPositions implements Positions, MirrorPositions.Port, Sin
 
     @Override
     public synchronized void announce(
-            Map<TopicPartition, Long> written, boolean isLoading, Predicate<String> isFilled) {
+            Map<TopicPartition, Long> written,
+            boolean isLoading,
+            Predicate<String> isFilled,
+            @Nullable String logPosition) {
         locked(() -> announcer.announce(written, isLoading, null, isFilled))
-                .ifPresent(record -> store.write(connector, record));
+                .ifPresent(record -> store.write(connector, record.at(logPosition)));
+    }
+
+    @Override
+    public void sendLogPosition(Posting note) {
+        store.write(connector, note);
     }
 
     @Override

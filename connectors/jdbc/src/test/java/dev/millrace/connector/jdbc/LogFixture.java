@@ -11,8 +11,17 @@ import org.junit.jupiter.api.BeforeEach;
 /** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or an event's name. */
 abstract class LogFixture extends SourceFixture {
 
-    private static final Set<String> ROUTINE =
-            Set.of("FOLLOW", "OFFSET", "COMMIT", "PROGRESS", "CONSISTENT", "OUTDATED", "HEARTBEAT", "CAUGHT_UP");
+    private static final Set<String> ROUTINE = Set.of(
+            "FOLLOW",
+            "OFFSET",
+            "COMMIT",
+            "PROGRESS",
+            "CONSISTENT",
+            "OUTDATED",
+            "HEARTBEAT",
+            "REACHED",
+            "CHECKPOINT",
+            "CAUGHT_UP");
 
     LogFixture(TestDatabase kind) {
         super(kind);
@@ -36,6 +45,7 @@ abstract class LogFixture extends SourceFixture {
                 case WHOLE -> "READ";
                 case AMID_CHANGES -> "READ_AMID_CHANGES";
                 case RESUMED -> "READ_ON";
+                case CONTINUED -> "READ_FROM_CHECKPOINT";
             };
         }
         if (record.value() instanceof SourceEvent event) {

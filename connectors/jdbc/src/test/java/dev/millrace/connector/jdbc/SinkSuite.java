@@ -20,6 +20,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -109,6 +110,49 @@ abstract class SinkSuite {
                 .singleElement()
                 .asString()
                 .endsWith("orders 1700000001");
+    }
+
+    private void stepTo(JdbcSinkTask task, Map<String, String> position, long... ids) {
+        tolerant.logPositions = Map.of("orders", position);
+        List<SinkRecord> records = LongStream.of(ids).mapToObj(SinkSuite::order).toList();
+        assertThat(new TestStep(records, 0).deliver(tolerant, task, () -> {})).isTrue();
+        tolerant.step = null;
+    }
+
+    private String position() {
+        return sink.texts("SELECT source_position FROM millrace_freshness").getFirst();
+    }
+
+    @Test
+    void writes_the_sources_position_with_the_rows_of_a_step() {
+        writeFreshness("sink", Set.of());
+        sink.database.execute(
+                "ALTER TABLE millrace_freshness DROP COLUMN source_position"); // As an earlier release has made it.
+        tolerant.logPositions = Map.of("orders", Map.of("shop", "0/1"));
+        JdbcSinkTask task = sink.start(
+                tolerant,
+                "name",
+                "sink",
+                "exactly.once",
+                "true",
+                "freshness.enable",
+                "true",
+                "table.description",
+                "true");
+        task.put(List.of(order(1)));
+        task.flush(Map.of());
+        assertThat(position()).isEqualTo("0/1");
+
+        stepTo(task, Map.of("shop", "0/2"), 2);
+        assertThat(position()).isEqualTo("0/2");
+        stepTo(task, new TreeMap<>(Map.of("shop", "0/3", "crm", "0-1-7")), 3, 4, 5);
+        assertThat(position()).isEqualTo("crm=0-1-7 shop=0/3");
+        stepTo(task, Map.of(), 6);
+        assertThat(position()).isEqualTo("null");
+
+        sink.database.execute("DROP TABLE millrace_freshness");
+        stepTo(task, Map.of("shop", "0/4"), 7);
+        assertThat(orders()).hasSize(8);
     }
 
     /** Starts a task whose worker watches its tables, and has it write some orders and look at their table. */

@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc;
 import dev.millrace.rows.contract.OffsetSet;
 import dev.millrace.rows.contract.SinkStep;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** A worker's side of one attempt at a step. */
@@ -56,6 +58,11 @@ final class TestStep implements SinkStep {
     @Override
     public boolean isOpenEnded() {
         return isOpenEnded && !isLastBatch;
+    }
+
+    @Override
+    public Set<String> topics() {
+        return records.stream().map(SinkRecord::originalTopic).collect(Collectors.toSet());
     }
 
     @Override

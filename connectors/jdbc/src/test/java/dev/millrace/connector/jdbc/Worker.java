@@ -29,6 +29,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     Set<String> mirrored = Set.of();
     Set<String> stepped = Set.of();
     SinkStep step;
+    Map<String, Map<String, String>> logPositions = Map.of();
     final TargetFigures figures = new TargetFigures();
     Set<String> replaced = Set.of();
     Runnable onSetAside = () -> {};
@@ -93,6 +94,11 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     @Override
     public SinkStep step() {
         return step;
+    }
+
+    @Override
+    public Map<String, Map<String, String>> logPositions() {
+        return logPositions;
     }
 
     @Override

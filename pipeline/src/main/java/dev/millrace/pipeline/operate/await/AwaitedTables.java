@@ -2,6 +2,7 @@ package dev.millrace.pipeline.operate.await;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -80,12 +81,18 @@ record AwaitedTables(List<TableWay> ways) {
         return way.before().stream().filter(part -> part.type() == ConnectorType.SOURCE);
     }
 
+    /** Returns the configs of the sources, by name. */
+    Map<String, Map<String, String>> sources() {
+        return ways.stream()
+                .flatMap(AwaitedTables::sourcesOf)
+                .collect(toMap(DeployedPart::connector, DeployedPart::config, (one, same) -> one));
+    }
+
     /** Returns the sources and the sinks. */
     Set<String> ends() {
-        return ways.stream()
-                .flatMap(way -> Stream.concat(
-                        sourcesOf(way).map(DeployedPart::connector),
-                        Stream.of(way.table().part())))
+        return Stream.concat(
+                        sources().keySet().stream(),
+                        ways.stream().map(way -> way.table().part()))
                 .collect(toSet());
     }
 

@@ -11,8 +11,9 @@ import dev.millrace.pipeline.verdict.TableWay;
 import dev.millrace.pipeline.verdict.Verdicts;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Waits until targets have all that their sources had committed at the start of the wait. See docs/design/positions.md. One thread. */
+/** Waits until targets have all that their sources had committed at the start of the wait, or at a position of a log. See docs/design/positions.md. One thread. */
 public final class TargetWait {
     /** The status of a wait whose time has run out. */
     public static final int TIMED_OUT = 504;
@@ -25,12 +26,15 @@ public final class TargetWait {
     private final ConnectWorker worker;
     private final String name;
     private final List<String> tables;
+    private final @Nullable String position;
 
     /**
      * @param name of a pipeline, or of a part on the way to the tables
      * @param tables empty for all
+     * @param position in the log of the tables' source; null for the present end of all sources
      */
-    public TargetWait(ConnectWorker worker, String name, List<String> tables) {
+    public TargetWait(ConnectWorker worker, String name, List<String> tables, @Nullable String position) {
+        this.position = position;
         this.worker = worker;
         this.name = name;
         this.tables = tables;
@@ -48,10 +52,19 @@ public final class TargetWait {
         }
         long startMs = nowMs();
         AwaitedTables awaited = look();
-        long request = positions.request(awaited.ends());
+        Evidence evidence = new Evidence(
+                positions,
+                position == null
+                        ? null
+                        : AwaitedPosition.of(
+                                position,
+                                name,
+                                awaited.sources(),
+                                worker.worker().plugins().ends()::source));
+        evidence.ask(awaited);
         for (long lookedMs = startMs, askedMs = startMs; ; ) {
             long version = positions.version();
-            AwaitedTables pending = awaited.pending((sink, topics) -> positions.behindRequest(sink, topics, request));
+            AwaitedTables pending = awaited.pending(evidence::behind);
             if (pending.ways().isEmpty()) {
                 return awaited.ways().stream()
                         .map(way -> way.table().name())
@@ -60,7 +73,7 @@ public final class TargetWait {
             }
             long leftMs = startMs + timeoutMs - nowMs();
             if (leftMs <= 0) {
-                throw new RequestRefusedException(TIMED_OUT, "still waiting for " + pending.describe())
+                throw new RequestRefusedException(TIMED_OUT, "still waiting for " + evidence.describe(pending))
                         .as(Code.STALLED);
             }
             positions.awaitChange(version, Math.min(leftMs, LOOK_MS));
@@ -69,8 +82,8 @@ public final class TargetWait {
                 lookedMs = nowMs();
             }
             // A part that has started since, or a worker that reads a compacted topic, may have missed the request.
-            if (Math.abs(nowMs() - askedMs) >= SinkReceipts.REPEAT_MS) {
-                positions.request(awaited.ends());
+            if (Math.abs(nowMs() - askedMs) >= SinkReceipts.REPEAT_MS || evidence.needsRequest(awaited)) {
+                evidence.ask(awaited);
                 askedMs = nowMs();
             }
         }

@@ -30,12 +30,13 @@ public record WaitResource(ConnectWorker worker) {
     public Arrived await(
             @QueryParam("name") @Nullable String name,
             @QueryParam("table") List<String> tables,
+            @QueryParam("position") @Nullable String position,
             @QueryParam("timeout") @Nullable String timeout)
             throws InterruptedException {
         if (name == null || name.isBlank()) {
             throw RequestRefusedException.badRequest("The query has no name: add that of a pipeline or connector");
         }
-        return new Arrived(new TargetWait(worker, name, tables).await(secondsOf(timeout) * 1_000L));
+        return new Arrived(new TargetWait(worker, name, tables, position).await(secondsOf(timeout) * 1_000L));
     }
 
     private static int secondsOf(@Nullable String timeout) {

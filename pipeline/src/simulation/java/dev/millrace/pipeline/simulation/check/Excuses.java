@@ -13,7 +13,7 @@ public final class Excuses {
 
     /** The warnings by which the product gives up whole states. */
     private static final Pattern SPLITS =
-            Pattern.compile("(?i)readers (of the target )?may see|can't be replaced in one transaction");
+            Pattern.compile("(?i)readers (of the targets? )?may see|can't be replaced in one transaction");
 
     private static final String HELD_BACK = "stays behind the others";
     private static final String SCRUB_DIFFERS = "other rows in its target than the sink has written";

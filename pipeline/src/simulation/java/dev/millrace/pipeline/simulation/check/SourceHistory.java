@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ public final class SourceHistory {
 
     private final List<View> views;
     private final List<Long> timesMs = new ArrayList<>();
+    private final NavigableMap<String, Integer> byPosition = new TreeMap<>();
 
     /** By table and by the text of its rows, the numbers of the states in which it has those. */
     private final Map<String, Map<String, BitSet>> states = new TreeMap<>();
@@ -45,6 +47,7 @@ public final class SourceHistory {
             }
         }
         views.forEach(view -> add(view.table(), view.rowsIn(shop)));
+        byPosition.put(shop.position(), timesMs.size());
         timesMs.add(Scheduler.time().nowMs());
         Scheduler.time().trace(() -> "the source is in state " + last());
     }
@@ -80,6 +83,15 @@ public final class SourceHistory {
 
     int last() {
         return timesMs.size() - 1;
+    }
+
+    /** Returns the number of the state at a position of the log. */
+    int stateAt(String position) {
+        return byPosition.floorEntry(position).getValue();
+    }
+
+    String lastPosition() {
+        return byPosition.lastKey();
     }
 
     /** Returns the rows of all tables and views in the last state. */

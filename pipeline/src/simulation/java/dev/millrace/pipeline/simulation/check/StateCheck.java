@@ -138,6 +138,10 @@ public final class StateCheck {
         return history.last();
     }
 
+    public String positionOfSource() {
+        return history.lastPosition();
+    }
+
     /** Checks that the tables of these topics show a state of the source, or a later one. */
     public void requireAtLeast(int state, List<String> topics) {
         for (String topic : topics) {
@@ -157,6 +161,19 @@ public final class StateCheck {
         for (Map<String, Object> row :
                 hasFreshness ? target.query("SELECT * FROM " + FRESHNESS) : List.<Map<String, Object>>of()) {
             onFreshness.accept((String) row.get("TABLE_NAME"), ((Number) row.get("AS_OF")).longValue() * 1_000);
+            if (row.get("SOURCE_POSITION") instanceof String position) {
+                requireAt(position, (String) row.get("TABLE_NAME"));
+            }
+        }
+    }
+
+    private void requireAt(String position, String table) {
+        if (isChecked(table)) {
+            events.count("target: a table has a position");
+            if (!statesOf(table).get(history.stateAt(position))) {
+                throw Invariant.FRESH_READS.violation(
+                        "The target names the state " + history.stateAt(position) + ", though " + describe(table));
+            }
         }
     }
 

@@ -77,6 +77,15 @@ public final class Shop {
         return log;
     }
 
+    /** Returns the end of the log, in the form of an LSN. */
+    public String position() {
+        return textOf(entries.size());
+    }
+
+    static String textOf(int entries) {
+        return "0/%08X".formatted(entries);
+    }
+
     /** Returns null without a log. */
     ChangeLog openLog() {
         return log == Log.NONE ? null : new ShopLog(this);

@@ -202,6 +202,11 @@ final class ShopLog implements ChangeLog {
     }
 
     @Override
+    public String positionText() {
+        return Shop.textOf(next);
+    }
+
+    @Override
     public BooleanSupplier mark() throws SQLException {
         ask();
         int end = shop.entries.size();
@@ -216,6 +221,11 @@ final class ShopLog implements ChangeLog {
     @Override
     public ChangeLog.Condition visibilityOfEvents() {
         return () -> true;
+    }
+
+    @Override
+    public String serverRun() {
+        return "";
     }
 
     @Override

@@ -28,6 +28,9 @@ public record LogLines(Timeline time, Events events) implements Ambient.Services
             events.count("warning: " + source);
         } else {
             time.trace(() -> line);
+            if (source.equals("Checkpoints")) {
+                events.count("mirror: " + message.substring(0, message.indexOf(':')));
+            }
         }
         if (cause != null && time.isTracing()) {
             cause.printStackTrace(System.out);

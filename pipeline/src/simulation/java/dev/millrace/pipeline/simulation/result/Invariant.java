@@ -8,7 +8,7 @@ public enum Invariant {
     /** A table that is current is right, and its "as of" is no later than the state that it shows. */
     TRUE_VERDICTS,
 
-    /** After a wait, its tables have all that the source had committed at its start. */
+    /** After a wait, its tables have all that the source had committed at its start. A table shows the state at the position that the target names. */
     FRESH_READS,
 
     /** Once the faults have ended, both ends become equal and all tables current, and a wait succeeds. */

@@ -88,4 +88,14 @@ public abstract class SourceEnd extends ConnectorEnd {
     public Optional<Origin> originOf(Map<String, String> config, Map<String, ? extends @Nullable Object> partition) {
         return Optional.empty();
     }
+
+    /**
+     * Returns whether a mirror's position in its log has all changes up to a position that a user has written. {@code wait --position} needs it.
+     *
+     * @param reached null if the mirror has none yet
+     * @throws IllegalArgumentException with the cause and the remedy, if the user's text is no position of that log
+     */
+    public boolean includesPosition(@Nullable String reached, String awaited) {
+        throw new IllegalArgumentException("this type of source has no positions: leave that out");
+    }
 }

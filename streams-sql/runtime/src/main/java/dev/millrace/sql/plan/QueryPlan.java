@@ -72,7 +72,9 @@ public record QueryPlan(
         return tables().stream()
                 .allMatch(own -> present.stream()
                         .anyMatch(table -> table.withColumns(own.columns()).equals(own)
-                                && own.columns().stream().allMatch(column -> table.columns().stream().anyMatch(column::fits))));
+                                && own.columns().stream()
+                                        .allMatch(column ->
+                                                table.columns().stream().anyMatch(column::fits))));
     }
 
     /** Returns the nodes, each after its inputs. */

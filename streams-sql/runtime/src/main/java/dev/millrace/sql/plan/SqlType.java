@@ -107,6 +107,11 @@ public record SqlType(
 
     /** Returns this type without any {@link #foreign} name, collation or length. It has the same values. */
     public SqlType plain() {
-        return new SqlType(kind, precision, scale, members.stream().map(Column::plain).toList()).withLength(0);
+        return new SqlType(
+                        kind,
+                        precision,
+                        scale,
+                        members.stream().map(Column::plain).toList())
+                .withLength(0);
     }
 }

@@ -233,6 +233,19 @@ public final class JdbcSourceEnd extends SourceEnd {
         return Optional.of(new Origin(table, topics, true));
     }
 
+    @Override
+    public boolean includesPosition(@Nullable String reached, String awaited) {
+        LogPosition goal = LogPosition.parse(awaited)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the position is no LSN such as 0/16B3748, and no list of GTIDs: take pg_current_wal_insert_lsn(), MySQL's"
+                                + " @@gtid_executed or MariaDB's @@gtid_binlog_pos after your commit"));
+        LogPosition own = reached == null ? null : LogPosition.parse(reached).orElse(null);
+        if (own != null && own.kind() != goal.kind()) {
+            throw new IllegalArgumentException("the position is of another kind of log: take one such as " + reached);
+        }
+        return own != null && own.includes(goal);
+    }
+
     private static boolean isQuery(Map<String, String> config) {
         return config.containsKey(SourceSettings.QUERY) || config.containsKey(SourceSettings.QUERY_MASKED);
     }

@@ -26,6 +26,7 @@ import dev.millrace.rows.contract.TableWriter;
 import dev.millrace.rows.contract.batch.ColumnarSinkRecords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Text;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +43,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -131,13 +133,12 @@ public final class Sink implements TableWriter {
         this.waiting = parts.waiting();
         this.partitions = parts.partitions();
         this.writer = new StepWriter(parts);
-        this.steps = new StepAttempts(parts, writer);
+        this.steps = new StepAttempts(parts, writer, this::positioning);
         this.puts = new PutSteps(parts, writer, steps);
         var changes = new ForeignChanges(parts, described, this::hasAllRows);
         this.reports = stored == null
                 ? null
-                : new TableReports(
-                        database, config, stored, TableSinkContext.of(context).figures(), changes, clockMs);
+                : new TableReports(database, config, stored, TableSinkContext.of(context), changes, clockMs);
         this.checkedMs = clockMs.getAsLong();
         // The worker's blocks of columnar records can't be split, so ask for them only if a whole block fits a batch.
         if (config.batchSize() >= ColumnarSinkRecords.SIZE_MAX) {
@@ -152,6 +153,10 @@ public final class Sink implements TableWriter {
     private boolean hasAllRows(String topic) {
         return !config.keepsHistory()
                 && TableSinkContext.of(context).steppedTopics().contains(topic);
+    }
+
+    private @Nullable HandleConsumer<SQLException> positioning(Set<String> topics) {
+        return reports == null ? null : reports.positioning(topics);
     }
 
     /**
@@ -367,9 +372,11 @@ public final class Sink implements TableWriter {
             if (reports != null) {
                 // Leave out the topics whose old rows are about to be replaced. The sink may delete those rows without
                 // writing any record, and the report would then wrongly say that a user has emptied the table.
-                reports.update(ownTopics.stream()
-                        .filter(topic -> !parts.replacement().hasRowsToReplace(topic))
-                        .collect(Collectors.toSet()));
+                reports.update(
+                        ownTopics.stream()
+                                .filter(topic -> !parts.replacement().hasRowsToReplace(topic))
+                                .collect(Collectors.toSet()),
+                        partitions.hasDeliveredRows());
             }
         } catch (JdbiException e) {
             if (!database.isTransient(e)) {

@@ -35,6 +35,10 @@ public final class WaitCommand extends RestCommand {
         return new Options()
                 .addOption(Command.repeated("table", "NAME", "Only this table. Default: all."))
                 .addOption(Command.valued(
+                        "position",
+                        "POSITION",
+                        "Waits for this position of the source's log: an LSN, or GTIDs. Default: its present end."))
+                .addOption(Command.valued(
                         "timeout", "SECONDS", "The longest wait. Default: " + WaitResource.DEFAULT_SECONDS + "."));
     }
 
@@ -43,6 +47,9 @@ public final class WaitCommand extends RestCommand {
         var path = new StringBuilder(
                 WaitResource.PATH + "?name=" + RestClient.encode(invocation.requiredArgument("NAME")));
         invocation.values("table").forEach(table -> path.append("&table=").append(RestClient.encode(table)));
+        invocation
+                .values("position")
+                .forEach(position -> path.append("&position=").append(RestClient.encode(position)));
         int seconds = invocation.number("timeout", 1).orElse(WaitResource.DEFAULT_SECONDS);
         if (seconds > WaitResource.SECONDS_MAX) {
             throw new UsageException("--timeout takes at most " + WaitResource.SECONDS_MAX + " seconds");

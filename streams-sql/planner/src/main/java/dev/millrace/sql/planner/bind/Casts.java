@@ -28,7 +28,9 @@ final class Casts {
             // Like a column of this type, the value has no blanks at its end.
             String length = type.contains("(") || type.equals("bpchar") ? type.replaceFirst("\\w+", "") : "(1)";
             Expression text = call("rtrim", of(value, "varchar" + length));
-            return Functions.cast(text, text.type().withLength(length.isEmpty() ? 0 : Integer.parseInt(length.replaceAll("\\D", ""))));
+            return Functions.cast(
+                    text,
+                    text.type().withLength(length.isEmpty() ? 0 : Integer.parseInt(length.replaceAll("\\D", ""))));
         } else if (type.startsWith("interval ")) {
             if (!(value instanceof Literal literal) || value.type().kind() != ValueType.STRING) {
                 throw new SqlException("a cast to " + type + " is supported only for a literal: cast to interval");

@@ -301,6 +301,13 @@ public final class MySqlLog implements ChangeLog {
     }
 
     @Override
+    public String positionText() {
+        GtidSet gtids = reading().position().gtids;
+        Place place = reading().transactions().reached();
+        return gtids == null ? place.file() + ":" + place.offset() : gtids.toString();
+    }
+
+    @Override
     public BooleanSupplier mark() throws SQLException {
         Place end = look();
         return () -> !reading().transactions().reached().isBefore(end);
@@ -309,6 +316,11 @@ public final class MySqlLog implements ChangeLog {
     @Override
     public ChangeLog.Condition visibility(TableName table) {
         return passedAreVisible()::getAsBoolean;
+    }
+
+    @Override
+    public String serverRun() {
+        return server().identity();
     }
 
     @Override

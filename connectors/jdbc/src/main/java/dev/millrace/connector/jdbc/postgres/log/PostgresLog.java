@@ -27,6 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.replication.LogSequenceNumber;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,6 +142,11 @@ public final class PostgresLog implements ChangeLog {
         return options.publication().isEmpty()
                 ? mirror.publication(sql, slot)
                 : new Publication(sql, options.publication(), Publication.Access.GIVEN);
+    }
+
+    @Override
+    public String serverRun() {
+        return startedAt;
     }
 
     @Override
@@ -371,6 +377,11 @@ public final class PostgresLog implements ChangeLog {
                 TAKEN, decoder().taken(),
                 HIDDEN, decoder().hiddenCommits(),
                 NEWEST, Math.max(readAtLsn, decoder().newestLsn()));
+    }
+
+    @Override
+    public String positionText() {
+        return LogSequenceNumber.valueOf(decoder().lsn()).asString();
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -359,6 +360,22 @@ public final class Partitions {
         if (offsets != null) {
             waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));
         }
+    }
+
+    /** Returns a test of whether the target has the records that this task was given, and no later ones from another task. */
+    public Predicate<Handle> hasDeliveredRows() {
+        if (offsets == null || !waiting.isEmpty() || progress.isOvertaken()) {
+            return _ -> false;
+        }
+        Map<TopicPartition, Long> known = new HashMap<>();
+        progress.partitions().forEach(partition -> known.put(partition, nextOf(progress.stored(partition))));
+        return handle -> offsets.read(handle).entrySet().stream()
+                .allMatch(stored ->
+                        nextOf(stored.getValue().offset()) <= known.getOrDefault(stored.getKey(), Long.MAX_VALUE));
+    }
+
+    static long nextOf(@Nullable StoredOffset offset) {
+        return offset == null ? 0 : offset.next();
     }
 
     private void reload(Map<TopicPartition, Stored> all) {

@@ -49,6 +49,9 @@ public final class Progress {
         @Nullable
         StoredOffset stored;
 
+        /** The last stored offset that another task has written; -1 if there was none. */
+        long overtakenAt = -1;
+
         /** The offsets of records that the database lists as waiting for a foreign key, and that the worker has yet to deliver again. */
         SortedSet<Long> unread = new TreeSet<>();
 
@@ -205,6 +208,9 @@ public final class Progress {
         Set<Long> unwritten = new TreeSet<>(state.unread);
         unwritten.addAll(waiting);
         boolean rewinds = hasGoneBack(partition, stored) || !unwritten.equals(stored.waiting());
+        if (Partitions.nextOf(stored.offset()) > Partitions.nextOf(state.stored)) {
+            state.overtakenAt = Partitions.nextOf(stored.offset());
+        }
         state.stored = stored.offset();
         if (rewinds) {
             state.unread = new TreeSet<>(stored.waiting());
@@ -215,6 +221,13 @@ public final class Progress {
             state.verified = false;
         }
         return rewinds;
+    }
+
+    /** Returns whether another task has written a partition since this one last did. This task may then have yet to read those records. */
+    boolean isOvertaken() {
+        return partitions().stream()
+                .map(this::state)
+                .anyMatch(state -> state.overtakenAt == Partitions.nextOf(state.stored));
     }
 
     /**

@@ -142,21 +142,17 @@ public final class SinkOffsets {
         return found != null;
     }
 
-    /** Adds the optional columns that the table lacks. The sink works without them, so a failure, such as a missing right or a locked table, is only logged. */
     private void addColumns() {
-        for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
-            try {
-                database.define(addition(column));
-            } catch (JdbiException e) {
-                LOG.info("column not added: table={} column={} error={}", table, column.name(), database.explain(e));
-            }
-        }
+        COLUMNS.subList(columns.size(), COLUMNS.size()).forEach(column -> addIfAllowed(database, table, column));
         findTable();
     }
 
-    private String addition(Column column) {
+    /** Adds a column that a sink can do without to one of its own tables. A failure, such as a missing right or a locked table, is only logged. */
+    public static void addIfAllowed(Database database, TableName table, Column column) {
         try {
-            return dialect.engine().addColumn(table, folded(database, column), ZoneOffset.UTC);
+            database.define(database.dialect().engine().addColumn(table, folded(database, column), ZoneOffset.UTC));
+        } catch (JdbiException e) {
+            LOG.info("column not added: table={} column={} error={}", table, column.name(), database.explain(e));
         } catch (ValueException e) {
             throw new IllegalStateException("these columns have no defaults", e);
         }
@@ -272,7 +268,7 @@ public final class SinkOffsets {
         return database.call(this::read);
     }
 
-    private Map<TopicPartition, Stored> read(Handle handle) {
+    public Map<TopicPartition, Stored> read(Handle handle) {
         String query = dialect.select(table, columns.subList(1, columns.size()), columns.subList(0, 1));
         Map<TopicPartition, Set<Long>> waiting = new HashMap<>();
         return handle.select(query, connector).reduceResultSet(new HashMap<>(), (stored, row, context) -> {

@@ -11,25 +11,32 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.TargetFigures;
 import dev.millrace.rows.contract.problem.Code;
 import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains a table that tells readers of the target how fresh each table is: the column {@code AS_OF} has the time of the source's state that the table shows.
- * The freshness table is in the same schema as the table of offsets. One thread.
+ * Maintains a table that tells readers of the target how fresh each table is: the column {@code AS_OF} has the time of the source's state that the table shows,
+ * and {@code SOURCE_POSITION} its position in the source's log. The freshness table is in the same schema as the table of offsets. One thread.
  */
 final class FreshnessTable {
     private static final List<Column> COLUMNS = List.of(
             new Column("TABLE_NAME", Schema.STRING_SCHEMA, true),
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
-            new Column("AS_OF", Schema.INT64_SCHEMA, false));
+            new Column("AS_OF", Schema.INT64_SCHEMA, false),
+            new Column("SOURCE_POSITION", Schema.OPTIONAL_STRING_SCHEMA, false));
+
+    /** An earlier release has made the table with the columns before this one. If the sink may not add it, it writes no positions. */
+    private static final int POSITION = 3;
 
     /** The pause after an update of the freshness table, for each row that the update has written. It limits the writes to 20 rows a second. */
     private static final long PAUSE_MS_PER_ROW = 50;
@@ -40,6 +47,7 @@ final class FreshnessTable {
     private final JdbcSinkConfig config;
     private final SinkOffsets offsets;
     private Catalog.@Nullable Table found;
+    private boolean hasLooked;
     private long dueMs = Long.MIN_VALUE;
 
     FreshnessTable(Database database, JdbcSinkConfig config, SinkOffsets offsets) {
@@ -51,20 +59,22 @@ final class FreshnessTable {
     /**
      * Writes the "as of" time of each table, unless the pause after the last update is still running. A table's time is the oldest time of its topics. While
      * the time of one of those topics is unknown, the table's row is left unchanged.
+     *
+     * @return the tables whose rows were written
      */
-    void update(Map<TableName, Set<String>> tables, TargetFigures figures, long nowMs) {
+    Set<TableName> update(Map<TableName, Set<String>> tables, TargetFigures figures, long nowMs) {
         if (nowMs < dueMs) {
-            return;
+            return Set.of();
         }
         Map<String, Long> seconds = secondsOf(tables, Objects.requireNonNullElse(figures.freshness(), Map.of()));
         if (seconds.isEmpty()) {
-            return;
+            return Set.of();
         }
         dueMs = nowMs + seconds.size() * PAUSE_MS_PER_ROW;
         Catalog.Table own = found == null ? prepare() : found;
         found = null; // After a failure, the table is looked up again.
         List<TableColumn> columns = List.copyOf(own.columns().values());
-        String upsert = database.dialect().upsert(own.name(), columns.subList(0, 2), columns.subList(2, 3));
+        String upsert = database.dialect().upsert(own.name(), columns.subList(0, 2), columns.subList(2, POSITION));
         database.transaction(handle -> {
             try (PreparedStatement batch = handle.getConnection().prepareStatement(upsert)) {
                 for (Map.Entry<String, Long> table : seconds.entrySet()) {
@@ -78,6 +88,43 @@ final class FreshnessTable {
         });
         removeObsoleteRows(own, seconds.keySet(), figures);
         found = own;
+        return tables.keySet().stream()
+                .filter(table -> seconds.containsKey(table.toString()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the work by which a transaction gives its tables their positions; null if there is none. Only {@link #update} adds rows, so a table has
+     * its first position some seconds after its load. After a failure of that work, transactions do without it until the next update.
+     */
+    @Nullable
+    HandleConsumer<SQLException> positioning(Set<TableName> tables, Map<String, String> positions) {
+        if (found == null && !hasLooked) {
+            found = database.catalog().find(name());
+            hasLooked = true;
+        }
+        Catalog.Table own = found;
+        if (own == null || !hasColumns(own, COLUMNS) || tables.isEmpty()) {
+            return null;
+        }
+        List<String> columns =
+                own.columns().keySet().stream().map(database.dialect()::quote).toList();
+        String update = "UPDATE %s SET %s = ? WHERE %s = ? AND %s = ?"
+                .formatted(database.dialect().quote(own.name()), columns.get(POSITION), columns.get(0), columns.get(1));
+        return handle -> {
+            try (PreparedStatement batch = handle.getConnection().prepareStatement(update)) {
+                for (TableName table : tables) {
+                    batch.setString(1, positions.get(table.toString()));
+                    batch.setString(2, table.toString());
+                    batch.setString(3, config.connector());
+                    batch.addBatch();
+                }
+                batch.executeBatch();
+            } catch (SQLException e) {
+                found = null;
+                throw e;
+            }
+        };
     }
 
     private static Map<String, Long> secondsOf(Map<TableName, Set<String>> tables, Map<String, Long> asOfMs) {
@@ -128,20 +175,32 @@ final class FreshnessTable {
         return unknown.stream().filter(row -> peers.contains(row.connector));
     }
 
+    private TableName name() {
+        return TableName.in(config.offsetsTable().schema(), OwnTables.FRESHNESS);
+    }
+
     private Catalog.Table prepare() {
         Catalog catalog = database.catalog();
-        TableName name = TableName.in(config.offsetsTable().schema(), OwnTables.FRESHNESS);
+        TableName name = name();
         if (catalog.find(name) == null) {
             database.define(SinkOffsets.definition(database, name, COLUMNS), () -> catalog.find(name) != null);
         }
         Catalog.Table table = catalog.find(name);
-        if (table == null
-                || !table.columns().keySet().stream()
-                        .map(column -> column.toUpperCase(Locale.ROOT))
-                        .toList()
-                        .equals(COLUMNS.stream().map(Column::name).toList())) {
+        List<Column> released = COLUMNS.subList(0, POSITION);
+        if (table != null && hasColumns(table, released)) {
+            SinkOffsets.addIfAllowed(database, table.name(), COLUMNS.get(POSITION));
+            table = catalog.find(name);
+        }
+        if (table == null || !(hasColumns(table, COLUMNS) || hasColumns(table, released))) {
             throw Code.TABLE_MISMATCH.error("table {} has other columns; drop it", name);
         }
         return table;
+    }
+
+    private static boolean hasColumns(Catalog.Table table, List<Column> columns) {
+        return table.columns().keySet().stream()
+                .map(column -> column.toUpperCase(Locale.ROOT))
+                .toList()
+                .equals(columns.stream().map(Column::name).toList());
     }
 }

@@ -9,11 +9,16 @@ import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.end.Trait;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +48,7 @@ public final class StepAttempts {
     private final SinkParts parts;
     private final StepWriter writer;
     private final Replacement replacement;
+    private final Function<Set<String>, @Nullable HandleConsumer<SQLException>> positioning;
 
     private @Nullable SinkStep step;
     private @Nullable OrderedStep ordered;
@@ -60,7 +66,12 @@ public final class StepAttempts {
      */
     private boolean needsOrder;
 
-    public StepAttempts(SinkParts parts, StepWriter writer) {
+    /** @param positioning returns the work that stores the source's position for the tables of some topics, or null */
+    public StepAttempts(
+            SinkParts parts,
+            StepWriter writer,
+            Function<Set<String>, @Nullable HandleConsumer<SQLException>> positioning) {
+        this.positioning = positioning;
         this.parts = parts;
         this.writer = writer;
         this.replacement = parts.replacement();
@@ -86,6 +97,9 @@ public final class StepAttempts {
             return false;
         }
         try {
+            if (given.isLastBatch() && isAtPosition()) {
+                writer.setPositioning(() -> positioning.apply(union(given.topics(), completed)));
+            }
             boolean isComplete = ordered == null ? stream(given, batch) : order(ordered, given, batch);
             if (isComplete) {
                 commit();
@@ -98,6 +112,10 @@ public final class StepAttempts {
             recover(given, e);
             return false;
         }
+    }
+
+    private static Set<String> union(Set<String> some, Set<String> others) {
+        return Stream.concat(some.stream(), others.stream()).collect(Collectors.toSet());
     }
 
     /**

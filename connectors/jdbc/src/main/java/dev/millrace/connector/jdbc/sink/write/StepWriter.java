@@ -6,10 +6,14 @@ import dev.millrace.connector.jdbc.sink.history.Histories;
 import dev.millrace.connector.jdbc.sink.offset.Partitions;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.write.Transactions.Refusal;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +50,9 @@ public final class StepWriter {
     private @Nullable LongTransaction transaction;
 
     private long pingMs;
+
+    /** Returns the work that stores the source's position with the step's rows, or null. */
+    private Supplier<@Nullable HandleConsumer<SQLException>> positioning = () -> null;
 
     public StepWriter(SinkParts parts) {
         this.parts = parts;
@@ -183,11 +190,35 @@ public final class StepWriter {
      */
     @Nullable
     Refusal commit(Partitions.Move move, WriteBuffer all, List<SinkRow> rows, boolean defers) {
-        Refusal refusal = parts.transactions().write(move.storeWith(all::addKeysTo), rows, defers);
+        HandleConsumer<SQLException> offsets = move.storeWith(all::addKeysTo);
+        HandleConsumer<SQLException> position = positioning.get();
+        Refusal refusal = parts.transactions()
+                .write(
+                        handle -> {
+                            offsets.useHandle(handle);
+                            store(position, handle);
+                        },
+                        rows,
+                        defers);
         if (refusal == null) {
             move.committed();
         }
         return refusal;
+    }
+
+    void setPositioning(Supplier<@Nullable HandleConsumer<SQLException>> ofStep) {
+        positioning = ofStep;
+    }
+
+    /** Rows must not fail for their position, as after its table was dropped. So the step starts over, and then does without it. */
+    private static void store(@Nullable HandleConsumer<SQLException> position, Handle handle) {
+        try {
+            if (position != null) {
+                position.useHandle(handle);
+            }
+        } catch (SQLException e) {
+            throw new GivenUpException("the source's position is refused: " + e.getMessage(), false);
+        }
     }
 
     /** Returns the step's transaction, which begins at the first call. Each call also does the work that must precede rows, such as deleting old rows. */
@@ -227,6 +258,10 @@ public final class StepWriter {
         if (histories != null && histories.renews()) {
             histories.beforeCommit(transaction());
         }
+        HandleConsumer<SQLException> position = transaction == null ? null : positioning.get();
+        if (transaction != null && position != null) {
+            transaction.start(handle -> store(position, handle), false).await();
+        }
         try {
             if (transaction != null) {
                 transaction.commit();
@@ -255,5 +290,6 @@ public final class StepWriter {
         take();
         forgetRunning();
         transaction = null;
+        positioning = () -> null;
     }
 }

@@ -90,8 +90,14 @@ public interface ChangeLog extends AutoCloseable {
     /** Returns the position behind the last event, also within a transaction. Its values are texts and longs. */
     Map<String, ?> position();
 
+    /** Returns the position behind the last transaction as the database's users write it, such as an LSN. */
+    String positionText();
+
     /** Returns a test of whether {@link #next} has returned all transactions that a query could see before this call. */
     BooleanSupplier mark() throws SQLException;
+
+    /** Returns a text that changes with each failover, or other event after which the server may lack changes that a query has seen. */
+    String serverRun();
 
     /** Fails unless a connection leads to the server whose log this is. Any thread, after {@link #open}. */
     void requireSameServer(Connection connection) throws SQLException;

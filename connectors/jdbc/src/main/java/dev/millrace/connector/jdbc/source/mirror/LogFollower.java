@@ -42,20 +42,11 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Has a digest of the settings that shape the records. With others, all tables are compared once. */
     private static final Map<String, String> SETTINGS = Map.of(Mirror.PARTITION, "#settings");
 
-    /** Tells whether the last load has followed an earlier position, so that the targets are in use. */
-    private static final Map<String, String> LOAD = Map.of(Mirror.PARTITION, "#load");
-
     private static final long CHECK_MS = 2_000;
     private static final int CHECK_PAUSE_PER_WORK = 20;
     private static final long CHECK_PAUSE_MS_MAX = 15_000;
-    /** The end of the log is looked up so often. A table's "as of" moves on when the log has been read up to there. */
-    private static final long HEARTBEAT_MS = 1_000;
-
     private static final long READING_STEP_MS = 20;
     private static final long IDLE_WAIT_MS = 500;
-
-    /** A wait usually follows a write. So after its first wait, a mirror polls the log for a quarter of its idle time: 25 ms after 100 ms. */
-    private static final int IDLE_PER_LOOK = 4;
 
     /** A position without changes is stored so often, and the server can then free its log. */
     private static final long IDLE_STORE_MS = 10_000;
@@ -77,6 +68,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private final MirrorStatus status;
     private final InstantSource clock;
     private final LogBatches batches;
+    private final LogMarks marks;
     /** Null unless the mirror feeds a history. */
     private final @Nullable VersionTimes times;
 
@@ -108,21 +100,6 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private long lastCommitMs;
     private long lastEventMs;
 
-    /** The start of the last wait for the targets, and the time at which that was last looked up. */
-    private long lastWaitMs = Long.MIN_VALUE;
-
-    private long lookedForWaitMs;
-
-    /** The source's time in the last heartbeat, and the time at which that was sent. */
-    private long heartbeatMs;
-
-    private long heartbeatAtMs;
-
-    /** The end of the log at an earlier time. */
-    private BooleanSupplier mark = () -> false;
-
-    private long markMs;
-
     /** No group ends before the log has passed it. */
     private BooleanSupplier groupMark = () -> true;
 
@@ -140,6 +117,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         this.status = outlet.status();
         this.clock = clock;
         this.batches = new LogBatches(outlet.offsets());
+        this.marks = new LogMarks(log, status, outlet.lastWaitMs(), clock);
         this.times = config.feedsHistory ? new VersionTimes(batches) : null;
         this.tables = new MirroredTables(config, relations, log, batches, outlet.offsets());
         this.loader = new TableLoader(
@@ -188,14 +166,13 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             State first = loadTookTooLong ? State.MUTED : State.UNLOADED;
             snapshotTime = now();
             snapshot = log.begin();
-            batches.store(LOAD, Map.of("again", !stored.isEmpty()));
-            tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, first));
+            tables.beginLoad(first, !stored.isEmpty(), settings.equals(batches.offset(SETTINGS)));
             batches.store(SETTINGS, settings);
         }
         if (config.feedsHistory) {
             tables.readAmidChanges(!snapshot.isEmpty());
         }
-        readings.loadIn(snapshot, snapshotTime, batches.offset(LOAD).containsValue(true), clock.millis());
+        readings.loadIn(snapshot, snapshotTime, tables.isLoadedAgain(), clock.millis());
         follow();
         send(List.of(new SourceEvent.Follow()));
         sendFiltered();
@@ -210,7 +187,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         tables.sort();
         serverAheadMs = relations.session().now().toEpochMilli() - clock.millis();
         checkAtMs = clock.millis() + CHECK_MS;
-        setMark();
+        marks.set();
     }
 
     private void requireFollowable() {
@@ -234,16 +211,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
     }
 
-    private void setMark() throws SQLException {
-        markMs = clock.millis();
-        status.readUntilMs = Math.min(status.readUntilMs, markMs);
-        mark = log.mark();
-    }
-
     /** Takes an event, or waits a short time for one. */
     void step() throws SQLException, InterruptedException {
         long nowMs = clock.millis();
-        if (isWhole && (canServeWait(nowMs) || nowMs >= readingStepAtMs || readings.holdsLog())) {
+        if (isWhole && (marks.canServeWait(nowMs) || nowMs >= readingStepAtMs || readings.holdsLog())) {
             readingStepAtMs = nowMs + READING_STEP_MS;
             refreshIfAltered();
             tables.forgetPassedFormers();
@@ -274,26 +245,14 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
     }
 
-    /** Returns whether a wait needs a new mark now, or the heartbeat of a mark that has been passed. */
-    private boolean canServeWait(long nowMs) {
-        if (nowMs != lookedForWaitMs) {
-            lookedForWaitMs = nowMs;
-            lastWaitMs = outlet.lastWaitMs().getAsLong();
-        }
-        return lastWaitMs >= heartbeatMs && nowMs > lastWaitMs && mark.getAsBoolean();
-    }
-
     /** Whole transactions wait for further ones only in a backlog. */
     private long waitMs(long nowMs) {
         if (!batches.isEmpty()) {
-            return isWhole && mark.getAsBoolean() ? 0 : 1;
+            return isWhole && marks.isPassed() ? 0 : 1;
         }
-        long usualMs = readings.isActive() || !isWhole || !isConsistent || !mark.getAsBoolean()
-                ? READING_STEP_MS
-                : IDLE_WAIT_MS;
-        return lastWaitMs == Long.MIN_VALUE
-                ? usualMs
-                : Math.clamp((nowMs - Math.max(lastEventMs, lastWaitMs)) / IDLE_PER_LOOK, 1, usualMs);
+        long usualMs =
+                readings.isActive() || !isWhole || !isConsistent || !marks.isPassed() ? READING_STEP_MS : IDLE_WAIT_MS;
+        return marks.pollMs(usualMs, lastEventMs, nowMs);
     }
 
     private boolean isDue(long ageMs, boolean logPauses) {
@@ -403,6 +362,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             if (table.state == State.EQUAL
                     || (table.state == State.UNLOADED && !table.awaitsLoad() && !readings.includes(table))) {
                 tables.move(table, State.STALE);
+            } else if (table.reading != null) {
+                tables.store(table);
             }
         }
     }
@@ -424,6 +385,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             if (readings.includes(table)) {
                 send(List.of(readings.cancel(0)));
             }
+            if (table.reading != null) {
+                tables.move(table, table.state); // The topic would not tell of the read rows that it has never had.
+            }
             if (!batches.truncate(table.topic())) {
                 onUntold(table.name, true);
             }
@@ -434,19 +398,20 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (readings.holdsLog()) {
             return;
         }
-        if (!mark.getAsBoolean()) {
-            if (clock.millis() - heartbeatAtMs >= HEARTBEAT_MS) {
-                sendHeartbeat(Math.min(lastCommitMs, markMs), true); // The server's clock may have been set forward.
+        if (!marks.isPassed()) {
+            if (marks.isEstimateDue()) {
+                sendHeartbeat(
+                        Math.min(lastCommitMs, marks.timeMs()), true); // The server's clock may have been set forward.
             }
             return;
         }
-        sendHeartbeat(markMs, false);
+        sendHeartbeat(marks.timeMs(), false);
         if (!isLoaded && tables.all().stream().noneMatch(this::isAwaited)) {
             isLoaded = true;
-            setMark();
+            marks.set();
             return;
         }
-        noteMarkPassed();
+        marks.onPassed();
         if (isLoaded && !isConsistent) {
             isConsistent = true;
             emit(new SourceEvent.Consistent());
@@ -458,26 +423,21 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     }
 
     private void sendHeartbeat(long readUntilMs, boolean isEstimate) throws SQLException {
-        if (readUntilMs <= heartbeatMs || !isWhole || !config.workerCompares) {
+        if (!marks.isAfterLastHeartbeat(readUntilMs) || !isWhole || !config.workerCompares) {
             return;
         }
         if (!batches.isEmpty() || owesCommit) {
             flush();
         }
         offer(List.of(
+                reached(),
                 new SourceEvent.Heartbeat(new SourceTime(readUntilMs, readings.timesOfUnequalTables()), isEstimate)));
-        heartbeatMs = readUntilMs;
-        heartbeatAtMs = clock.millis();
+        marks.onHeartbeat(readUntilMs);
     }
 
-    /** A mark that took long to reach tells nothing of the transactions since, so the next one follows at once. */
-    private void noteMarkPassed() throws SQLException {
-        status.readUntilMs = Math.max(status.readUntilMs, markMs);
-        if (clock.millis() - markMs >= HEARTBEAT_MS || lastWaitMs >= markMs) {
-            setMark();
-        } else {
-            status.readUntilMs = Long.MAX_VALUE;
-        }
+    private SourceEvent reached() {
+        return new SourceEvent.Reached(
+                log.positionText(), readings.timesOfUnequalTables().keySet());
     }
 
     private boolean isAwaited(MirroredTable table) {
@@ -590,6 +550,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             outdated = tables.outdated(clock.millis());
             if (!outdated.equals(before)) {
                 batch.add(outdated);
+            }
+            if (isWhole) {
+                batch.add(reached());
             }
         }
         return batch;

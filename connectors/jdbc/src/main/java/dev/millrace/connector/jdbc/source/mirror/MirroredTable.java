@@ -64,6 +64,7 @@ final class MirroredTable {
     private static final String VALUES = "values";
     private static final String COLUMNS = "schema";
     private static final String REVISION = "revision";
+    private static final String NEXT_STATE = "#next";
 
     final TableName name;
     final TableVersion version;
@@ -83,6 +84,10 @@ final class MirroredTable {
 
     /** The offset of a first load that has sent some rows; empty otherwise. */
     Map<String, ?> progress = Map.of();
+
+    /** The present or last reading, while its checkpoint may be valid. */
+    @Nullable
+    LaterReading reading;
 
     /** The state after the present reading. It is not {@code EQUAL} if the topic has missed a change since that began. */
     State nextState = State.EQUAL;
@@ -225,6 +230,35 @@ final class MirroredTable {
     void takeProgress(Map<String, ?> offset) {
         progress = new HashMap<>(offset);
         progress.keySet().removeAll(offset().keySet());
+        progress.keySet().removeAll(Set.of(LaterReading.FIELD, NEXT_STATE));
+    }
+
+    /** Takes over the reading that an earlier task has left, and what the topic has missed since it began. */
+    void continueReading(LaterReading left, Map<String, ?> offset) {
+        reading = left;
+        nextState = State.valueOf(String.valueOf(offset.get(NEXT_STATE)));
+    }
+
+    /** Returns the {@link #offset} with the {@link #reading}. */
+    Map<String, ?> offsetWithReading() {
+        if (reading == null) {
+            return offset();
+        }
+        Map<String, Object> offset = reading.addTo(offset());
+        offset.put(NEXT_STATE, nextState.name());
+        return offset;
+    }
+
+    /** Returns a text that differs if the table's rows get other records. */
+    String versionText() {
+        return String.join(" ", identity, digest(version.definition()), values, columns, Long.toString(revision));
+    }
+
+    /** Returns whether a target can't take two different keys for one, as it may take 'a' and 'A'. */
+    boolean hasExactKeys() {
+        return keyColumns().stream()
+                .allMatch(key -> Set.of(ColumnType.Kind.WHOLE_NUMBER, ColumnType.Kind.UUID)
+                        .contains(key.type().kind()));
     }
 
     /** Returns whether its load has yet to begin. That will see all changes that the log has told by then. */

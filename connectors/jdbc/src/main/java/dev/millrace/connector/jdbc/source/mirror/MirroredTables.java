@@ -45,6 +45,12 @@ final class MirroredTables {
     /** Tables up to this size keep the order of their names. */
     private static final long SMALL_ROWS = 10_000;
 
+    /** Tells of the last load of all tables. */
+    private static final Map<String, String> LOAD = Map.of(Mirror.PARTITION, "#load");
+
+    private static final String AGAIN = "again";
+    private static final String SAME_KEYS = "same-keys";
+
     private final SourceConfig config;
     private final Relations relations;
     private final ChangeLog log;
@@ -268,13 +274,16 @@ final class MirroredTables {
         for (MirroredTable table : all()) {
 
             if (table.progress.isEmpty()) {
-                move(table, table.state);
+                store(table);
             }
             if (table.obstacle != null) {
                 compared.computeIfAbsent(table.obstacle, reason -> new ArrayList<>())
                         .add(table.records.subject().as(table.name.toString()));
             } else {
                 out.store(Mirror.visibilityPartition(table.topic()), RowSecurity.ALL_ROWS);
+            }
+            if (!config.logOptions().publication().isEmpty()) {
+                PublishedColumns.follow(table, config, out).ifPresent(this::warn);
             }
         }
         out.store(
@@ -317,25 +326,61 @@ final class MirroredTables {
 
     /**
      * Takes a table whose load has stopped before its end, after the worker has committed all of that. The worker stores the progress only if it
-     * has sent the rows at once. Otherwise they were to be compared, and the table is read again beside the log.
+     * has sent the rows at once. Otherwise they are to be compared, and the reading goes on beside the log.
      */
     void onLoadPaused(MirroredTable table) {
         Map<String, ?> offset = out.committed(Mirror.tablePartition(table.topic()));
         table.takeProgress(offset);
         if (table.progress.isEmpty()) {
-            move(table, MirroredTable.State.MUTED);
+            readBesideLog(table);
         } else if (table.nextState != MirroredTable.State.EQUAL) {
             move(table, table.nextState);
         } else {
+            table.reading = null;
             out.store(Mirror.tablePartition(table.topic()), offset);
         }
     }
 
+    /** Lets the log go on while a table with old rows in its topic is read. Its changes are sent if its old keys can't be mistaken for new ones. */
+    void readBesideLog(MirroredTable table) {
+        boolean keepsKeys = Boolean.TRUE.equals(out.offset(LOAD).get(SAME_KEYS)) && table.hasExactKeys();
+        table.state = keepsKeys ? MirroredTable.State.STALE : MirroredTable.State.MUTED;
+        store(table);
+    }
+
+    /**
+     * Has all tables of the log read from the beginning.
+     *
+     * @param again whether an earlier position was followed, so that the targets are in use
+     * @param sameSettings whether the topics' records were made with the present settings
+     */
+    void beginLoad(MirroredTable.State first, boolean again, boolean sameSettings) {
+        List<MirroredTable> logged =
+                all().stream().filter(MirroredTable::isLogged).toList();
+        boolean sameKeys = sameSettings
+                && logged.stream()
+                        .allMatch(table ->
+                                table.state == MirroredTable.State.EQUAL || table.state == MirroredTable.State.STALE);
+        out.store(LOAD, Map.of(AGAIN, again, SAME_KEYS, sameKeys));
+        logged.forEach(table -> move(table, first));
+    }
+
+    /** Returns whether the last load has followed an earlier position. */
+    boolean isLoadedAgain() {
+        return Boolean.TRUE.equals(out.offset(LOAD).get(AGAIN));
+    }
+
+    /** Gives a table another state, which voids the progress of its reading. */
     void move(MirroredTable table, MirroredTable.State state) {
         table.state = state;
         table.progress = Map.of();
-        out.store(Mirror.tablePartition(table.topic()), table.offset());
-        if (formers != null && state == MirroredTable.State.EQUAL) {
+        table.reading = null;
+        store(table);
+    }
+
+    void store(MirroredTable table) {
+        out.store(Mirror.tablePartition(table.topic()), table.offsetWithReading());
+        if (formers != null && table.state == MirroredTable.State.EQUAL) {
             formers.remember(table);
         }
     }

@@ -37,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  * query. So a key either has a change in between, which is its present row, or its read row is.
  *
  * <p>A first load holds the log instead, and sends its rows at once. If it takes long, it goes on in ranges of keys, between which the log
- * catches up. A range sees all changes that were sent before it, and the later ones bring its rows up to date. Log's thread only.
+ * catches up. A range sees all changes that were sent before it, and the later ones bring its rows up to date.
+ *
+ * <p>Any other reading of a table in the log goes on at the worker's checkpoint after a kill, and before any other table is read. Log's thread only.
  */
 final class Readings {
 
@@ -89,6 +91,10 @@ final class Readings {
     /** The time of the rows of the present reading. */
     private SourceEvent.@Nullable Time time;
 
+    /** The table whose reading goes on at the {@link #checkpoint}, if that is still valid and no other reading comes between. */
+    private @Nullable MirroredTable interrupted;
+
+    private Map<String, ?> checkpoint = Map.of();
     private @Nullable Phase phase;
     private boolean loadsTogether;
     private boolean holdsLog;
@@ -128,6 +134,32 @@ final class Readings {
         snapshotTime = at;
         snapshot = statements;
         loadsTogether = together;
+        nowMs = timeMs;
+        findCheckpoint();
+        if (interrupted != null && interrupted.state == State.UNLOADED) {
+            tables.all().stream().filter(MirroredTable::awaitsLoad).forEach(tables::readBesideLog);
+        }
+    }
+
+    private void findCheckpoint() {
+        Map<String, ?> stored = offsets.committed(Mirror.CHECKPOINT);
+        checkpoint = new HashMap<>(stored);
+        checkpoint.keySet().removeIf(field -> field.startsWith("#")); // The others are the position in the table.
+        interrupted = null;
+        for (MirroredTable table : tables.all()) {
+            Map<String, ?> offset = offsets.offset(Mirror.tablePartition(table.topic()));
+            LaterReading left = table.isLogged() && table.progress.isEmpty()
+                    ? LaterReading.stored(table, offset, stored, log.serverRun(), nowMs)
+                    : null;
+            if (left != null) {
+                table.continueReading(left, offset);
+                interrupted = table;
+            }
+        }
+    }
+
+    private boolean isInterrupted(MirroredTable table) {
+        return table.equals(interrupted) && table.reading != null;
     }
 
     /** Returns whether no event of the log may be taken now. */
@@ -190,7 +222,9 @@ final class Readings {
         Optional<MirroredTable> unloaded =
                 unequal.stream().filter(table -> table.state == State.UNLOADED).findFirst();
         holdsLog = unloaded.isPresent();
-        MirroredTable next = unloaded.or(() -> unequal.stream().min(Comparator.comparingLong(table -> table.dueAtMs)))
+        MirroredTable next = unloaded.or(
+                        () -> unequal.stream().filter(this::isInterrupted).findFirst())
+                .or(() -> unequal.stream().min(Comparator.comparingLong(table -> table.dueAtMs)))
                 .orElse(null);
         if (!rows.isDone()) {
             holdsLog |= !workerCompares;
@@ -234,6 +268,7 @@ final class Readings {
         host.emit(done);
         return after(() -> isConfirmed(done), () -> {
             read.forEach(tables::onLoadPaused);
+            findCheckpoint();
             read = List.of();
             return catchUp();
         });
@@ -274,10 +309,13 @@ final class Readings {
 
     private Phase begin() throws SQLException {
         MirroredTable first = read.get(0);
-        first.nextState = State.EQUAL;
-        Read.Kind kind = first.state == State.STALE
-                ? Read.Kind.AMID_CHANGES
-                : first.progress.isEmpty() ? Read.Kind.WHOLE : Read.Kind.RESUMED;
+        Read.Kind kind = kindOf(first);
+        interrupted = null;
+        if (kind != Read.Kind.CONTINUED) {
+            checkpoint = Map.of();
+            first.nextState = State.EQUAL;
+            read.stream().filter(this::hasCheckpoints).forEach(this::nameReading);
+        }
         if (kind == Read.Kind.AMID_CHANGES && !workerCompares) {
             Code.INCOMPLETE_TARGET.warn(
                     "All rows of {} are sent again. Rows that have left without an entry in the log stay; a worker of Millrace would delete them.",
@@ -291,6 +329,27 @@ final class Readings {
         Phase next = followsLog() ? afterWriters(first) : this::load;
         holdsLog |= !workerCompares;
         return next;
+    }
+
+    private Read.Kind kindOf(MirroredTable first) {
+        if (isInterrupted(first)) {
+            return Read.Kind.CONTINUED;
+        }
+        if (first.state == State.STALE) {
+            return Read.Kind.AMID_CHANGES;
+        }
+        return first.progress.isEmpty() ? Read.Kind.WHOLE : Read.Kind.RESUMED;
+    }
+
+    /** A first load stores its progress itself. The rows of a compared table, and those for a history, must be from one time. */
+    private boolean hasCheckpoints(MirroredTable table) {
+        boolean isFirstLoad = table.state == State.UNLOADED && !(loadsTogether && table.progress.isEmpty());
+        return workerCompares && !feedsHistory && table.isLogged() && !isFirstLoad;
+    }
+
+    private void nameReading(MirroredTable table) {
+        table.reading = LaterReading.of(table, log.serverRun(), nowMs);
+        tables.store(table);
     }
 
     private boolean isAheadOfLog() {
@@ -333,7 +392,10 @@ final class Readings {
         rows = loader.start(
                 read.stream()
                         .map(table -> new TableLoader.Load(
-                                table.newRecords(), table.progress, isFirst ? table.offset() : Map.of()))
+                                table.newRecords(),
+                                checkpoint.isEmpty() ? table.progress : checkpoint,
+                                isFirst ? table.offset() : Map.of(),
+                                table.reading))
                         .toList(),
                 isFirst ? snapshot : List.of(),
                 !read.get(0).isLogged(),

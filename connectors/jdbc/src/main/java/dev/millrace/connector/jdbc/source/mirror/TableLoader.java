@@ -43,8 +43,13 @@ final class TableLoader implements AutoCloseable {
     /**
      * @param progress the offset at which to go on; empty for all rows
      * @param state the rest of the table's offset, if the progress is to be stored; else empty
+     * @param reading null unless the worker gets checkpoints
      */
-    record Load(RelationRecords records, Map<String, ?> progress, Map<String, ?> state) {}
+    record Load(
+            RelationRecords records,
+            Map<String, ?> progress,
+            Map<String, ?> state,
+            @Nullable LaterReading reading) {}
 
     private final SourceConfig config;
     private final ChangeLog log;
@@ -195,6 +200,11 @@ final class TableLoader implements AutoCloseable {
         List<SourceEvent> events = new ArrayList<>(SourceEvent.ofRows(batch));
         if (!load.state().isEmpty()) {
             events.add(progress(load, batch.getLast().sourceOffset()));
+        }
+        if (load.reading() != null) {
+            events.add(new SourceEvent.Checkpoint(
+                    load.records().factory().topic(),
+                    load.reading().addTo(batch.getLast().sourceOffset())));
         }
         batches.accept(events);
     }
