@@ -175,10 +175,10 @@ final class Shapes {
         if (key instanceof Struct struct && Fields.areIn(key)) {
             Map<String, Input> all = fieldsOf(struct.schema(), true);
             // Only the value has the length of a char, since a key's bytes must not change with it.
-            all.replaceAll((name, own) ->
-                    value.get(name) instanceof Input field && field.column().charLength() > 0
-                            ? new Input(field.column(), own.schema(), own.source())
-                            : own);
+            all.replaceAll((name, own) -> {
+                Column ofValue = value.getOrDefault(name, own).column();
+                return ofValue.charLength() > 0 ? new Input(ofValue, own.schema(), own.source()) : own;
+            });
             return chosen(all, names.isEmpty() ? List.copyOf(all.keySet()) : names, "key");
         }
         if (key instanceof Map<?, ?> map) {
