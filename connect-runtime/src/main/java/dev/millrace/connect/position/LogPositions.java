@@ -37,6 +37,16 @@ public final class LogPositions {
         return new Posting(EXCEPT, String.join("\n", topics));
     }
 
+    /**
+     * Returns the text of a position or note as a task sends it. A replaced task that wakes late may announce ends that its successor has written,
+     * and its own position does not hold for those.
+     *
+     * @param task a number that is greater for a later task
+     */
+    public static String signed(long task, String text) {
+        return task + " " + text;
+    }
+
     /** Returns the last position of a mirror; null without one. */
     public @Nullable String ofMirror(String connector) {
         State last = image.writer(connector).at(Long.MAX_VALUE);

@@ -69,7 +69,7 @@ public final class PositionImage {
             } else if (posting.name().equals(LogPositions.MOVED)) {
                 writer.onLogMoved(posting.text());
             } else if (posting.name().equals(LogPositions.EXCEPT)) {
-                writer.onLogExceptions(posting.text().lines().collect(Collectors.toSet()));
+                writer.onLogExceptions(posting.text());
             }
         } else if (record instanceof Claim claim) {
             release(writer);

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,7 @@ final class WriterHistory {
     /** The topics for which the positions of a mirror's log don't hold; null until it has told them. */
     private @Nullable Set<String> notAtLogPosition;
 
+    private long lastTask = Long.MIN_VALUE;
     private long lastOffset;
     private int thinnedSize;
 
@@ -146,12 +148,27 @@ final class WriterHistory {
         states.put(states.lastKey(), new State(last.ends(), last.input(), last.timeMs(), sourceTime, answered, inLog));
     }
 
-    void onLogExceptions(Set<String> topics) {
-        notAtLogPosition = topics;
+    /** Returns a {@linkplain LogPositions#signed signed} text without its signature; null if it is from a task that has been replaced. */
+    private @Nullable String ifOfLastTask(@Nullable String signed) {
+        if (signed == null) {
+            return null;
+        }
+        int end = signed.indexOf(' ');
+        long task = Long.parseLong(signed.substring(0, end));
+        lastTask = Math.max(lastTask, task);
+        return task == lastTask ? signed.substring(end + 1) : null;
     }
 
-    void onLogMoved(String position) {
-        if (!states.isEmpty()) {
+    void onLogExceptions(String signed) {
+        String topics = ifOfLastTask(signed);
+        if (topics != null) {
+            notAtLogPosition = topics.lines().collect(Collectors.toSet());
+        }
+    }
+
+    void onLogMoved(String signed) {
+        String position = ifOfLastTask(signed);
+        if (position != null && !states.isEmpty()) {
             updateLastState(inLog(position));
         }
     }
@@ -218,7 +235,10 @@ final class WriterHistory {
         }
         lastInput = record.input();
         states.tailMap(number).clear();
-        states.put(number, new State(ends, record.input(), timeMs, sourceTime, answered, inLog(record.logPosition())));
+        states.put(
+                number,
+                new State(
+                        ends, record.input(), timeMs, sourceTime, answered, inLog(ifOfLastTask(record.logPosition()))));
         forgetBefore(timeMs - AGE_MS_MAX);
         if (states.size() > thinnedSize + AGE_PER_ROUNDNESS) {
             thin();

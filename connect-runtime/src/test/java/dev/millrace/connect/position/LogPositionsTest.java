@@ -21,11 +21,11 @@ class LogPositionsTest {
 
     @Test
     void a_table_is_at_the_last_position_before_its_next_change() {
-        shop.write(LogPositions.except(Set.of()));
+        shop.note(LogPositions.except(Set.of()));
         shop.commitAt("0/1", "orders", "rates");
         shop.commitAt("0/2", "rates");
         shop.commitAt("0/3", "orders");
-        shop.write(LogPositions.moved("0/4"));
+        shop.note(LogPositions.moved("0/4"));
 
         assertThat(shown("orders", 1)).isEqualTo(Map.of("shop", "0/2"));
         assertThat(shown("orders", 2)).isEqualTo(Map.of("shop", "0/4"));
@@ -34,8 +34,8 @@ class LogPositionsTest {
     @Test
     void a_view_is_at_the_positions_of_its_mirrors() {
         Writer crm = log.mirror("crm", "people");
-        shop.write(LogPositions.except(Set.of()));
-        crm.write(LogPositions.except(Set.of()));
+        shop.note(LogPositions.except(Set.of()));
+        crm.note(LogPositions.except(Set.of()));
         shop.commitAt("0/1", "orders");
         crm.commitAt("0-1-7", "people");
         totals.step("orders", "people");
@@ -46,10 +46,10 @@ class LogPositionsTest {
 
     @Test
     void a_compared_table_and_its_views_have_no_position() {
-        shop.write(LogPositions.except(Set.of("rates")));
+        shop.note(LogPositions.except(Set.of("rates")));
         shop.commitAt("0/1", "orders", "rates");
         totals.step("orders", "rates");
-        shop.write(LogPositions.except(Set.of()));
+        shop.note(LogPositions.except(Set.of()));
 
         assertThat(shown("orders", 1)).isNotEmpty();
         assertThat(shown("rates", 1)).isEmpty();
@@ -61,5 +61,18 @@ class LogPositionsTest {
         shop.commitAt("0/1", "orders");
 
         assertThat(shown("orders", 1)).isEmpty();
+    }
+
+    @Test
+    void the_position_of_a_replaced_task_does_not_count() {
+        shop.task = 2;
+        shop.note(LogPositions.except(Set.of()));
+        shop.commitAt("0/5", "orders");
+        shop.task = 1;
+        shop.note(LogPositions.moved("0/1"));
+        shop.commitAt("0/1", "orders");
+
+        assertThat(shown("orders", 1)).isEqualTo(Map.of("shop", "0/5"));
+        assertThat(shown("orders", 2)).isEmpty();
     }
 }

@@ -34,6 +34,7 @@ final class TestPositions implements PositionImage.Deployed {
         final Announcer announcer;
         final PositionChoice choice;
         Position at;
+        long task;
 
         Writer(String name, boolean isMirror, String... topics) {
             this.name = name;
@@ -49,6 +50,10 @@ final class TestPositions implements PositionImage.Deployed {
             records.add(new Stored(name, record, records.size()));
         }
 
+        void note(PositionRecord.Posting note) {
+            write(new PositionRecord.Posting(note.name(), LogPositions.signed(task, note.text())));
+        }
+
         /** Adds a record to each of the topics. */
         void commit(String... topics) {
             commitAt(null, topics);
@@ -58,7 +63,8 @@ final class TestPositions implements PositionImage.Deployed {
             Stream.of(topics).forEach(topic -> ends.merge(first(topic), 1L, Long::sum));
             announcer
                     .announce(ends, false, null, topic -> !loading.contains(topic))
-                    .ifPresent(record -> write(record.at(logPosition)));
+                    .ifPresent(record ->
+                            write(record.at(logPosition == null ? null : LogPositions.signed(task, logPosition))));
         }
 
         /** Ends a step, after which the job's topic has as many records as its inputs together. */

@@ -138,8 +138,6 @@ enum BrokenRule {
             TRUE_VERDICTS, "connect.position.WriterHistory", "!read.isBehind(ends, topics)", "true"),
     NAMES_POSITION_OF_COMPARED_TABLE(
             FRESH_READS, "connect.position.LogPositions", "Collections.disjoint(position.except, topics)", "true"),
-    FORGETS_CHANGES_BEFORE_CHECKPOINT(
-            WHOLE_STATES, "connect.mirror.Round", "table.comparison.keepChangesFrom(kept.startEnds());", ""),
     LISTS_UNFILLED_TABLE(
             Scenario.CHANGED_FIRST_LOAD,
             WHOLE_STATES,

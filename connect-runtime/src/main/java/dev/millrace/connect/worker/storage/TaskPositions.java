@@ -35,12 +35,16 @@ public final class TaskPositions implements Positions, MirrorPositions.Port, Sin
     private final PositionChoice choice;
     private final Announcer announcer;
 
+    /** The last offset of the topic of positions when the task began, which orders the tasks of a connector. */
+    private final long startOffset;
+
     TaskPositions(WorkerStorage storage, PositionStore store, String connector, Admin admin) {
         ConnectorPlan plan = storage.plan().image().connector(connector);
         this.storage = storage;
         this.store = store;
         this.connector = connector;
         this.cluster = new ClusterAdmin(admin, StorageLog.TIMEOUT);
+        this.startOffset = locked(store.image::lastOffset);
         this.choice = new PositionChoice(store.image, connector);
         this.announcer = new Announcer(store.image, connector, plan != null && Mirror.isEnabled(plan.config()));
     }
@@ -168,12 +172,14 @@ public final class TaskPositions implements Positions, MirrorPositions.Port, Sin
             Predicate<String> isFilled,
             @Nullable String logPosition) {
         locked(() -> announcer.announce(written, isLoading, null, isFilled))
-                .ifPresent(record -> store.write(connector, record.at(logPosition)));
+                .ifPresent(record -> store.write(
+                        connector,
+                        record.at(logPosition == null ? null : LogPositions.signed(startOffset, logPosition))));
     }
 
     @Override
     public void sendLogPosition(Posting note) {
-        store.write(connector, note);
+        store.write(connector, new Posting(note.name(), LogPositions.signed(startOffset, note.text())));
     }
 
     @Override
