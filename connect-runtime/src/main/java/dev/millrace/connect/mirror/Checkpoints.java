@@ -46,7 +46,7 @@ public final class Checkpoints {
         return file;
     }
 
-    /** Hides a checkpoint whose rows are lost from the task that is about to start. */
+    /** Call it before a task starts. If the file lacks the rows of the checkpoint, the task then finds no checkpoint. */
     public void verify() {
         Map<String, ?> stored = offsets.last(Mirror.CHECKPOINT);
         if (!stored.containsKey(ROWS)) {

@@ -24,7 +24,7 @@ public final class LogRelay {
     /**
      * A TRUNCATE may come in the middle of another table's comparison, so each has a workspace.
      *
-     * @param rows has those of the present reading
+     * @param rows the file in which the rows of the present reading wait for their comparison
      */
     public record Ports(Round.Workspace readings, Round.Workspace changes, Scratch keys, KeptScratch rows)
             implements AutoCloseable {

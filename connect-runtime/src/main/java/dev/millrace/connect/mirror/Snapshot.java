@@ -41,9 +41,10 @@ public final class Snapshot {
 
     private final List<Block> blocks = new ArrayList<>();
 
-    /** Of all blocks, and the position behind them. */
+    /** Combines the checksums of all blocks. */
     private long checksum;
 
+    /** The position in the file behind the last block. */
     private long end;
 
     private BinaryOutput open = new BinaryOutput();
@@ -60,7 +61,7 @@ public final class Snapshot {
     }
 
     /**
-     * Returns a snapshot with the rows that were {@linkplain #save saved}. Its digest is that of no table, since it lacks those rows.
+     * Returns a snapshot with the rows that were {@linkplain #save saved}. Its digest does not cover those rows, so it is made to differ from any stored digest.
      *
      * @throws ConnectException if the file lacks them
      */

@@ -20,7 +20,7 @@ public final class MirrorPositions {
 
     private static final long LOOKUP_MS_PER_TOPIC = 15;
 
-    /** The mirror's side of the topic of positions. Only announcements and the sent notes don't wait for the brokers. */
+    /** The mirror's side of the topic of positions. Announcing and the methods named send don't wait for the brokers, and the others may. */
     public interface Port {
         /** Claims further topics, and looks up their ends. */
         void claimAlso(Set<String> topics);

@@ -31,7 +31,7 @@ public record Column(String name, SqlType type, @Nullable Mark mark) {
         return new Column(name, type, other);
     }
 
-    /** Returns whether a plan for this column fits another one. What only one of them tells does not count, since earlier plans lack it. */
+    /** Returns whether a plan for this column fits another one. Foreign type names and collations are ignored, and so is a length that only one has. */
     public boolean fits(Column other) {
         return plain().equals(other.plain()) && !type.differsInLength(other.type);
     }

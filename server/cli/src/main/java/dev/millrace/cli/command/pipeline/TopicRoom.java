@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Compares the expected size of mirrors' topics with the free disk. Topics take at most about as much as their tables do on the server.
+ * Compares the expected size of mirrors' topics with the free disk. The estimate is the size of their tables on the server.
  *
  * @param folder the one whose disk will have the topics
  */

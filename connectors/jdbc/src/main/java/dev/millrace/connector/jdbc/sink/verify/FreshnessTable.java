@@ -35,7 +35,7 @@ final class FreshnessTable {
             new Column("AS_OF", Schema.INT64_SCHEMA, false),
             new Column("SOURCE_POSITION", Schema.OPTIONAL_STRING_SCHEMA, false));
 
-    /** An earlier release has made the table with the columns before this one. If the sink may not add it, it writes no positions. */
+    /** The index of {@code SOURCE_POSITION}. The tables of earlier releases lack it, and a sink that may not add it writes no positions. */
     private static final int POSITION = 3;
 
     /** The pause after an update of the freshness table, for each row that the update has written. It limits the writes to 20 rows a second. */

@@ -78,7 +78,7 @@ public final class TableReports {
         }
     }
 
-    /** A task that was replaced must not set positions back. The test comes last, when its locks keep the successor's step from overtaking it. */
+    /** A task that was replaced must not set positions back. It updates first and tests afterwards, so its row locks keep a successor's step from committing in between. */
     private void movePositions(@Nullable HandleConsumer<SQLException> work, Predicate<Handle> hasDeliveredRows) {
         if (work != null) {
             database.transaction(handle -> {

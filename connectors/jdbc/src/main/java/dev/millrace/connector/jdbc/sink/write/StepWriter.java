@@ -210,7 +210,7 @@ public final class StepWriter {
         positioning = ofStep;
     }
 
-    /** Rows must not fail for their position, as after its table was dropped. So the step starts over, and then does without it. */
+    /** If the position is refused, as after the freshness table was dropped, the step starts over and writes its rows without it. */
     private static void store(@Nullable HandleConsumer<SQLException> position, Handle handle) {
         try {
             if (position != null) {

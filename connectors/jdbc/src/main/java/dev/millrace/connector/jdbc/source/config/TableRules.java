@@ -175,8 +175,8 @@ public final class TableRules {
     }
 
     /**
-     * Refuses a table without masks that may be a copy of the table of these rules, as a detached partition or a renamed predecessor is. It has one of
-     * the masked columns, and the two differ only in some further columns of one.
+     * Refuses a table without masks that may be a copy of the table of these rules, as a detached partition or a renamed predecessor is. That is so if
+     * they share a masked column, and all columns of the narrower table make up more than half of the wider one.
      */
     public void refuseCopy(Object masked, Set<String> ofMasked, Object table, List<String> columns) {
         List<String> shared = columns.stream().filter(ofMasked::contains).toList();

@@ -386,7 +386,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                 send(List.of(readings.cancel(0)));
             }
             if (table.reading != null) {
-                tables.move(table, table.state); // The topic would not tell of the read rows that it has never had.
+                // Voids the checkpoint. Rows that were read but not yet sent get no tombstones, and would come back.
+                tables.move(table, table.state);
             }
             if (!batches.truncate(table.topic())) {
                 onUntold(table.name, true);

@@ -254,7 +254,7 @@ final class MirroredTable {
         return String.join(" ", identity, digest(version.definition()), values, columns, Long.toString(revision));
     }
 
-    /** Returns whether a target can't take two different keys for one, as it may take 'a' and 'A'. */
+    /** Returns whether each target tells all keys apart. With text keys, it may take 'a' and 'A' for the same. */
     boolean hasExactKeys() {
         return keyColumns().stream()
                 .allMatch(key -> Set.of(ColumnType.Kind.WHOLE_NUMBER, ColumnType.Kind.UUID)
